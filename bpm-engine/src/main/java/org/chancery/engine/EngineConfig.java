@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -177,6 +178,11 @@ public record EngineConfig(
     /** Returns the office's business calendar; empty if no service starts legal clocks. */
     public Optional<BusinessCalendar> businessCalendar() {
         return services.stream().flatMap(service -> service.calendar().stream()).findFirst();
+    }
+
+    /** Returns the office's time zone: that of its business calendar, or else that of the clock. */
+    public ZoneId zone() {
+        return businessCalendar().map(BusinessCalendar::zone).orElseGet(clock::getZone);
     }
 
     /** Returns the directory for state stored alongside the database; empty if that state is held in memory. */

@@ -235,6 +235,7 @@ final class CaseReplayer {
                     "model-superseded",
                     Map.of("process", ref.key(), "version", String.valueOf(ref.version())));
         }
+        state.readZone(step);
         state.applicant = model.get().exOfficio()
                 ? ""
                 : step.actor().map(RecordStep.StepActor::key).orElse("");

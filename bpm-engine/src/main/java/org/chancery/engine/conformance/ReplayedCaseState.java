@@ -1,6 +1,8 @@
 package org.chancery.engine.conformance;
 
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +31,18 @@ final class ReplayedCaseState {
 
     /** The actor key of each deviating entry. */
     final Map<Long, String> deviatingActors = new HashMap<>();
+
+    private ZoneId zone = ZoneOffset.UTC;
+
+    /** Returns the zone of times without an offset. The first record fixes it for the whole case. */
+    ZoneId zone() {
+        return zone;
+    }
+
+    /** Reads the zone from the case's first step; UTC if it names none. An unknown zone makes the case uncheckable. */
+    void readZone(RecordStep first) {
+        zone = first.members().containsKey("zone") ? ZoneId.of(first.text("zone")) : ZoneOffset.UTC;
+    }
 
     Optional<ReplayScope> root() {
         return root;

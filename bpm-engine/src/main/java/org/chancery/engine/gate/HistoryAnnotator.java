@@ -98,6 +98,11 @@ final class HistoryAnnotator implements HistoryEventHandler {
             transaction.annotate(newTransition(type, event, start ? event.getStartTime() : event.getEndTime())
                     .atElement(event.getProcessDefinitionKey())
                     .withInstance(event.getProcessInstanceId())
+                    .with(
+                            "zone",
+                            start && event.getSuperProcessInstanceId() == null
+                                    ? OfficeZone.current().getId()
+                                    : null)
                     .withScope(
                             start && event.getSuperProcessInstanceId() != null
                                     ? findCallingActivityInstance(event)

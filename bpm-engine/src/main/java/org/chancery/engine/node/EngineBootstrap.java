@@ -53,6 +53,7 @@ import org.chancery.engine.erasure.CaseErasureExecutor;
 import org.chancery.engine.erasure.DefaultErasureService;
 import org.chancery.engine.erasure.ErasureCertificateFinder;
 import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.CaseSearchIndexer;
 import org.chancery.engine.inbox.DefaultInboxService;
@@ -191,6 +192,7 @@ public final class EngineBootstrap {
             @Override
             public void preInit(ProcessEngineConfigurationImpl engine) {
                 restrict(engine);
+                OfficeZone.install(engine, config.zone());
                 shard.configure(engine);
             }
 
