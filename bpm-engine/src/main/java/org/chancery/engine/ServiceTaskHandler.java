@@ -59,7 +59,7 @@ public interface ServiceTaskHandler {
         /** Returns a process variable, if set. */
         Optional<Object> variable(String name);
 
-        /** Sets a typed, small, non-personal variable: text up to 4,000 characters, number, boolean or date. */
+        /** Sets a non-personal variable to any value that {@code docs/reference/values.md} lists. */
         void setVariable(String name, Object value);
 
         /**

@@ -90,12 +90,15 @@ class EngineArchitectureTest {
                     "org.chancery.engine.rest..");
 
     @ArchTest
-    static final ArchRule formsDependOnlyOnApi = noClasses()
+    static final ArchRule formsDependOnlyOnApiAndValues = noClasses()
             .that()
             .resideInAPackage("org.chancery.engine.form..")
             .should()
             .dependOnClassesThat(resideInAPackage("org.chancery.engine.*..")
-                    .and(DescribedPredicate.not(resideInAPackage("org.chancery.engine.form.."))))
+                    .and(not(resideInAnyPackage(
+                            "org.chancery.engine.form..",
+                            "org.chancery.engine.value",
+                            "org.chancery.engine.expression"))))
             .orShould()
             .dependOnClassesThat()
             .resideInAPackage("org.operaton..");
@@ -110,6 +113,7 @@ class EngineArchitectureTest {
                             "java..",
                             "org.chancery.engine.conformance..",
                             "org.chancery.audit",
+                            "org.chancery.engine.value",
                             "org.chancery.audit.conformance",
                             "org.chancery.ledger",
                             "org.operaton.bpm.model..",

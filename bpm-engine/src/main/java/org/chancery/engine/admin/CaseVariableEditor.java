@@ -2,7 +2,6 @@ package org.chancery.engine.admin;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
-import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +19,14 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.InterventionGuard;
+import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseHistoryService.EndedTask;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.value.CaseValues;
 
 /** Corrects variables of a case's root process. Only form input can be edited, and the form's validation applies. */
 record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache files, FormInputValidator input) {
@@ -172,11 +173,7 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
     }
 
     private static String format(Object value) {
-        return switch (value) {
-            case null -> "";
-            case Date moment -> moment.toInstant().toString();
-            default -> value.toString();
-        };
+        return value instanceof PersonalValue.Encrypted ? "" : CaseValues.toText(value);
     }
 
     private static InvalidInput invalid(String code) {

@@ -2,20 +2,21 @@ package org.chancery.engine.backtest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.StoredVariable;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
 
@@ -25,10 +26,9 @@ import org.chancery.ledger.Leaf;
  * @param at the record's time
  * @param version the process version; 0 if the record has none
  * @param verifiedValues the private values that match their commitments, by name
- * @param dates names of the variables that the record sets to dates, which JSON cannot distinguish from strings
+ *
  */
-record RecordedTransition(
-        long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues, Set<String> dates) {
+record RecordedTransition(long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues) {
 
     /** Parses the transitions in a leaf that belong to the case with this salt and pseudonym. */
     static List<RecordedTransition> parseAll(
@@ -44,7 +44,7 @@ record RecordedTransition(
                             .computeIfAbsent(value.transition(), index -> new HashMap<>())
                             .put(value.name(), verified.value()));
         }
-        Set<String> dates = part.map(RecordedTransition::findDateVariables).orElse(Set.of());
+
         List<ParsedTransition> transitions = record.transitions();
         List<RecordedTransition> result = new ArrayList<>();
         for (int index = 0; index < transitions.size(); index++) {
@@ -55,34 +55,18 @@ record RecordedTransition(
                 JsonNode model = members.has("model") ? members : transition.header();
                 int version = model.path("version").asInt();
                 result.add(new RecordedTransition(
-                        leaf.index(), at, version, members, verifiedValues.getOrDefault(index, Map.of()), dates));
+                        leaf.index(), at, version, members, verifiedValues.getOrDefault(index, Map.of())));
             }
         }
         return result;
     }
 
-    /** Returns whether the private part is not needed: it adds no transitions, values or possible dates. */
+    /** Returns whether the private part is not needed: it adds no transitions or values. */
     private static boolean isFullyPublic(ParsedRecord record) {
         return !record.isOversized()
                 && record.publicTransitions()
                         .map(ParsedTransition::members)
-                        .noneMatch(transition -> transition.has("set")
-                                || transition.path("type").asText().equals("variable")
-                                        && transition
-                                                .path("facts")
-                                                .valueStream()
-                                                .anyMatch(RecordedTransition::mayBeDate));
-    }
-
-    private static boolean mayBeDate(JsonNode value) {
-        return value.asText().endsWith("Z");
-    }
-
-    private static Set<String> findDateVariables(PrivatePart part) {
-        return part.images().stream()
-                .filter(row -> row.table().name().equals("ACT_HI_DETAIL") && "date".equals(row.value("VAR_TYPE_")))
-                .map(row -> (String) row.value("NAME_"))
-                .collect(Collectors.toSet());
+                        .noneMatch(transition -> transition.has("set"));
     }
 
     String type() {
@@ -106,10 +90,9 @@ record RecordedTransition(
     /** Returns the assignments made by a {@code variable} transition. */
     List<StepEffect.Assigned> assignments() {
         List<StepEffect.Assigned> all = new ArrayList<>();
-        toMap(members.path("facts")).forEach((name, value) -> {
-            boolean date = dates.contains(name) && value instanceof String;
-            all.add(new StepEffect.Assigned(name, date ? Instant.parse((String) value) : value, false));
-        });
+        members.path("facts")
+                .forEachEntry((name, value) ->
+                        all.add(new StepEffect.Assigned(name, toSimulated(CaseValueCodec.decode(value)), false)));
         for (String name : committedNames()) {
             Object value = verifiedValues.containsKey(name)
                     ? parseVariable(verifiedValues.get(name))
@@ -119,22 +102,13 @@ record RecordedTransition(
         return all;
     }
 
-    /** @param committed in the form {@code type:value} */
     private static Object parseVariable(String committed) {
-        String[] parts = committed.split(":", 2);
-        if (parts[0].equals("string")) {
-            return parts[1];
-        }
-        if (parts[1].isEmpty()) {
-            return null;
-        }
-        return switch (parts[0]) {
-            case "boolean" -> parts[1].equals("1");
-            case "long", "integer", "short" -> Long.valueOf(parts[1]);
-            case "double" -> Double.valueOf(parts[1]);
-            case "date" -> Instant.ofEpochMilli(Long.parseLong(parts[1]));
-            default -> SimulatedVariables.UNKNOWN;
-        };
+        StoredVariable stored = StoredVariable.parse(committed);
+        return stored.isPersonal() ? SimulatedVariables.UNKNOWN : toSimulated(stored.value());
+    }
+
+    private static Object toSimulated(Object value) {
+        return value instanceof OffsetDateTime time ? time.toInstant() : value;
     }
 
     /**

@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -70,8 +71,10 @@ final class CaseFieldReader {
                     "en", english.getOrDefault(key, field.label()));
             if (personal.containsKey(field.key())) {
                 fields.addAll(toFields(field.key(), labels, personal.get(field.key()), visibility));
+            } else if (variables.get(field.key()) instanceof PersonalValue.Encrypted) {
+                fields.add(new Field(field.key(), labels, Optional.empty(), Field.State.HIDDEN));
             } else if (variables.get(field.key()) != null) {
-                String value = variables.get(field.key()).toString();
+                String value = CaseValues.toText(variables.get(field.key()));
                 fields.add(new Field(field.key(), labels, Optional.of(value), Field.State.SHOWN));
             }
         }
@@ -115,9 +118,9 @@ final class CaseFieldReader {
     private Iterable<FormField> formFields(String definitionId) {
         ProcessMetadata process = models.files().process(definitionId);
         Map<String, FormField> fields = new LinkedHashMap<>();
-        Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
-                .distinct()
-                .flatMap(form -> models.files().form(definitionId, form).fields().stream())
+        models.files()
+                .forms(definitionId)
+                .flatMap(form -> form.fields().stream())
                 .forEach(field -> fields.putIfAbsent(field.key(), field));
         for (ElementTemplateHandler template : new TreeMap<>(process.templates()).values()) {
             if (template instanceof ElementTemplateHandler.Issue issue) {

@@ -173,7 +173,7 @@ public final class CaseStarter {
             form.fields().stream()
                     .filter(field -> !field.personal())
                     // set absent fields to null so that FEEL and JUEL can resolve them
-                    .forEach(field -> variables.put(field.key(), values.get(field.key())));
+                    .forEach(field -> variables.put(field.key(), values.getOrDefault(field.key(), field.emptyValue())));
             Map<String, String> commitments =
                     personal.store(new PersonalFieldRepository(connection, keys), number, subjectKeys);
             String root = runtime.startProcessInstanceById(definition.getId(), number, variables)

@@ -1,7 +1,6 @@
 package org.chancery.engine.cases;
 
 import java.time.Instant;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService.ActivityRun;
 import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.value.StoredVariable;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -141,15 +141,10 @@ final class HistoricCaseReader {
         return variables;
     }
 
-    /** Converts a row to the value that the engine would return: a string, number, boolean, date or null. */
     private static Object value(Row variable) {
-        return switch (variable.text("VAR_TYPE_")) {
-            case "string" -> variable.values().get("TEXT_");
-            case "boolean" -> variable.has("LONG_") ? variable.number("LONG_") == 1 : null;
-            case "date" -> variable.has("LONG_") ? new Date(variable.number("LONG_")) : null;
-            case "double" -> variable.values().get("DOUBLE_");
-            default -> variable.values().get("LONG_");
-        };
+        Map<String, Object> columns = variable.values();
+        return StoredVariable.ofRow(variable.text("VAR_TYPE_"), columns.get("TEXT_"), columns.get("LONG_"))
+                .value();
     }
 
     private Map<String, PersonalFieldRepository.Decrypted> personalFields(CaseEntity historic, HistoricRowSet rows) {

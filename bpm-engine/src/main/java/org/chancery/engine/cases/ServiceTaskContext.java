@@ -3,7 +3,6 @@ package org.chancery.engine.cases;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Date;
 import java.util.Optional;
 import org.chancery.engine.BusinessCalendar;
@@ -11,7 +10,6 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.RegisterStore;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -22,6 +20,7 @@ import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.sla.CaseSlaClock;
+import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -68,24 +67,7 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
         if (FormSchema.RESERVED.contains(name)) {
             throw new IllegalArgumentException("the variable '" + name + "' is set once, when the case is submitted");
         }
-        execution.setVariable(name, toVariableValue(name, value));
-    }
-
-    private static Object toVariableValue(String name, Object value) {
-        return switch (value) {
-            case String text when text.length() <= FormInputValidator.MAX_TEXT_LENGTH -> text;
-            case Integer number -> number.longValue();
-            case Long number -> number;
-            case Double number -> number;
-            case Boolean flag -> flag;
-            case Instant instant -> Date.from(instant);
-            case Date date -> date;
-            case LocalDate day -> day.toString();
-            default ->
-                throw new IllegalArgumentException("variable '" + name + "' must be text up to "
-                        + FormInputValidator.MAX_TEXT_LENGTH
-                        + " characters, a whole number, a double, a boolean or a date, not " + value.getClass());
-        };
+        execution.setVariable(name, CaseValues.normalize(value));
     }
 
     @Override

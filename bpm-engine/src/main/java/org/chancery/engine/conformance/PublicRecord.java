@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.chancery.engine.value.CaseValueCodec;
 
 /**
  * The parts of a record's public canonical JSON that the checker reads. Ambiguous input is rejected: duplicate keys,
@@ -155,7 +157,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
                 text(members, "scope"),
                 parseModelRef(model),
                 texts(members.get("flows")),
-                object(members.getOrDefault("facts", Map.of())),
+                parseFacts(members),
                 actor.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new RecordStep.StepActor(text(actor, "org"), text(actor, "key"))),
@@ -195,5 +197,12 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
 
     private static String text(Map<String, Object> members, String name) {
         return members.get(name) instanceof String text ? text : "";
+    }
+
+    private static Map<String, Object> parseFacts(Map<String, Object> members) {
+        Map<String, Object> facts = new TreeMap<>();
+        object(members.getOrDefault("facts", Map.of()))
+                .forEach((name, value) -> facts.put(name, CaseValueCodec.decode(value)));
+        return facts;
     }
 }

@@ -3,9 +3,13 @@ package org.chancery.engine.form;
 import com.google.re2j.Pattern;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.value.ValueKind;
 
 /**
  * A form field that holds a value.
@@ -52,18 +56,27 @@ public record FormField(
 
     /** The type of a field's value. */
     public enum Kind {
-        TEXT,
-        NUMBER,
-        BOOLEAN,
-        CHOICE,
-        /** A calendar date, ISO 8601. */
-        DATE,
-        /** A time of day or a timestamp, in form-js format. */
-        TIME,
+        TEXT(ValueKind.STRING),
+        NUMBER(ValueKind.NUMBER),
+        BOOLEAN(ValueKind.BOOLEAN),
+        CHOICE(ValueKind.STRING),
+        DATE(ValueKind.DATE),
+        TIME(ValueKind.TIME),
+        DATE_TIME(ValueKind.DATE_TIME),
         /** Several choices. */
-        CHOICES,
+        CHOICES(ValueKind.LIST),
         /** Entries that each have fields of their own. */
-        LIST
+        LIST(ValueKind.LIST);
+
+        private final ValueKind valueKind;
+
+        Kind(ValueKind valueKind) {
+            this.valueKind = valueKind;
+        }
+
+        public ValueKind valueKind() {
+            return valueKind;
+        }
     }
 
     /** A condition on a choice in the same form, e.g. {@code decision=refuse}. */
@@ -119,5 +132,26 @@ public record FormField(
     /** Returns whether the field accepts personal data as input. */
     public boolean takesPersonal() {
         return personal && !readOnly;
+    }
+
+    /** Returns what expressions read if the field was left empty: false for a checkbox, and otherwise null. */
+    public Object emptyValue() {
+        return kind == Kind.BOOLEAN ? false : null;
+    }
+
+    /** Restores the types of a personal value, which is stored as untyped text. */
+    public Object parseStored(String text) {
+        Object value = CaseValues.parse(kind.valueKind(), text);
+        return kind == Kind.LIST
+                ? ((List<?>) value)
+                        .stream().map(row -> parseRow((Map<?, ?>) row)).toList()
+                : value;
+    }
+
+    private Map<String, Object> parseRow(Map<?, ?> row) {
+        return items.stream()
+                .filter(item -> row.get(item.key) != null)
+                .collect(Collectors.toMap(
+                        FormField::key, item -> item.parseStored(CaseValues.toText(row.get(item.key)))));
     }
 }

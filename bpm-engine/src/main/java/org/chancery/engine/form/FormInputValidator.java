@@ -1,10 +1,9 @@
 package org.chancery.engine.form;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.math.BigDecimal;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,18 +14,20 @@ import java.util.Set;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.FieldValidator;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.value.ValueKind;
 
 /**
  * Validates input against a form and returns typed values. All problems are reported at once, in form order.
  *
  * <p>An empty value is treated as absent, except for a list of persons: an empty list removes all entries, while an
- * absent one leaves them unchanged. Values are returned as strings, {@code Long}, {@code Double} or {@code Boolean},
- * and lists as JSON strings.
+ * absent one leaves them unchanged. Values are returned as {@linkplain CaseValues case values}.
  */
 public final class FormInputValidator {
 
     /** Maximum text length in UTF-16 code units, which is the column size of a process variable. */
-    public static final int MAX_TEXT_LENGTH = 4_000;
+    public static final int MAX_TEXT_LENGTH = CaseValues.MAX_LENGTH;
 
     /** Maximum JSON length of a personal list. A public list is a variable, limited to {@link #MAX_TEXT_LENGTH}. */
     public static final int MAX_LIST_LENGTH = 16_000;
@@ -40,7 +41,8 @@ public final class FormInputValidator {
     /** Maximum number of unknown fields reported by name. The rest are counted. */
     private static final int MAX_UNKNOWN = 20;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final Map<String, FieldValidator> validators;
 
@@ -62,14 +64,14 @@ public final class FormInputValidator {
         return values;
     }
 
-    /** Converts a stored value to the type that form-js expects. Lists and encrypted values are stored as text. */
+    /** Converts a stored value to the type that form-js expects. Personal values are stored as text. */
     public static Object toFormValue(FormField field, Object storedValue) {
         if (field.kind() == FormField.Kind.BOOLEAN && storedValue instanceof String text) {
             return Boolean.valueOf(text);
         }
         boolean list = field.kind() == FormField.Kind.LIST || field.kind() == FormField.Kind.CHOICES;
         if (!list || !(storedValue instanceof String text)) {
-            return storedValue;
+            return CaseValueCodec.toPlain(storedValue);
         }
         try {
             return JSON.readValue(text, List.class);
@@ -118,7 +120,7 @@ public final class FormInputValidator {
         if (!field.isPersonList()) {
             return Optional.of(CLEARED);
         }
-        return raw instanceof List<?> ? Optional.of("[]") : Optional.empty();
+        return raw instanceof List<?> ? Optional.of(List.of()) : Optional.empty();
     }
 
     private static boolean isUnticked(FormField field, Object raw) {
@@ -141,8 +143,7 @@ public final class FormInputValidator {
             case BOOLEAN ->
                 raw instanceof Boolean ? Optional.of(raw) : reject(problems, problem(name, "field.boolean"));
             case CHOICE -> convertChoice(field, name, raw, problems);
-            case DATE -> convertDate(name, raw, problems);
-            case TIME -> convertText(field, name, raw, problems);
+            case DATE, TIME, DATE_TIME -> convertTime(field, name, raw, problems);
             case CHOICES -> convertChoices(field, name, raw, problems);
             case LIST -> convertList(field, name, raw, problems);
         };
@@ -188,7 +189,7 @@ public final class FormInputValidator {
         BigDecimal number;
         try {
             String text = String.valueOf(raw).strip();
-            if (text.length() > 30 || !(raw instanceof Number || raw instanceof String)) {
+            if (text.length() > 2 * CaseValues.MAX_PRECISION) {
                 return reject(problems, problem(name, "field.number"));
             }
             number = new BigDecimal(text);
@@ -213,10 +214,9 @@ public final class FormInputValidator {
             return reject(problems, new Problem(name, "field.decimals", Map.of("max", decimals.getAsInt())));
         }
         try {
-            return Optional.of(number.longValueExact());
-        } catch (ArithmeticException e) {
-            double value = number.doubleValue();
-            return Double.isFinite(value) ? Optional.of(value) : reject(problems, problem(name, "field.number"));
+            return Optional.of(CaseValues.parse(ValueKind.NUMBER, number.toString()));
+        } catch (InvalidInput outOfRange) {
+            return reject(problems, problem(name, "field.number"));
         }
     }
 
@@ -231,11 +231,11 @@ public final class FormInputValidator {
                 : reject(problems, problem(name, "field.option"));
     }
 
-    private static Optional<Object> convertDate(String name, Object raw, List<Problem> problems) {
+    private static Optional<Object> convertTime(FormField field, String name, Object raw, List<Problem> problems) {
         try {
-            return Optional.of(LocalDate.parse(String.valueOf(raw)).toString());
-        } catch (DateTimeParseException e) {
-            return reject(problems, problem(name, "field.date"));
+            return Optional.of(CaseValues.parse(field.kind().valueKind(), String.valueOf(raw)));
+        } catch (InvalidInput e) {
+            return reject(problems, problem(name, field.kind() == FormField.Kind.DATE ? "field.date" : "field.time"));
         }
     }
 
@@ -243,8 +243,9 @@ public final class FormInputValidator {
         boolean allowed = raw instanceof List<?> chosen
                 && chosen.stream()
                         .allMatch(item -> item instanceof String text
+                                && isStorable(text)
                                 && (field.options().isEmpty() || field.options().contains(text)));
-        return allowed ? toJson(field, name, raw, problems) : reject(problems, problem(name, "field.option"));
+        return allowed ? limitSize(field, name, raw, problems) : reject(problems, problem(name, "field.option"));
     }
 
     private Optional<Object> convertList(FormField field, String name, Object raw, List<Problem> problems) {
@@ -266,21 +267,15 @@ public final class FormInputValidator {
                 problems.add(problem(name + "[" + i + "]", "field.list"));
             }
         }
-        return problems.size() > before ? Optional.empty() : toJson(field, name, typed, problems);
+        return problems.size() > before ? Optional.empty() : limitSize(field, name, typed, problems);
     }
 
-    private static Optional<Object> toJson(FormField field, String name, Object value, List<Problem> problems) {
-        try {
-            String text = JSON.writeValueAsString(value);
-            int max = field.personal() ? MAX_LIST_LENGTH : MAX_TEXT_LENGTH;
-            return text.length() <= max
-                    ? Optional.of(text)
-                    : reject(
-                            problems,
-                            new Problem(name, "field.list-too-long", Map.of("max", max, "length", text.length())));
-        } catch (JsonProcessingException e) {
-            return reject(problems, problem(name, "field.list"));
-        }
+    private static Optional<Object> limitSize(FormField field, String name, Object list, List<Problem> problems) {
+        int length = CaseValueCodec.write(list).length();
+        int max = field.personal() ? MAX_LIST_LENGTH : MAX_TEXT_LENGTH;
+        return length <= max
+                ? Optional.of(list)
+                : reject(problems, new Problem(name, "field.list-too-long", Map.of("max", max, "length", length)));
     }
 
     /** PostgreSQL cannot store the NUL character, and a lone surrogate has no UTF-8 encoding. */

@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.StreamSupport;
 import org.chancery.engine.LinearRegexCompiler;
+import org.chancery.engine.value.CaseValues;
 
 /**
  * The parts of a form-js schema that the engine uses: its key and its value fields, in form order.
@@ -82,7 +83,7 @@ public record FormSchema(String id, List<FormField> fields) {
         return fields.stream()
                 .filter(field -> field.title() && !field.readOnly())
                 .flatMap(field -> Optional.ofNullable(values.get(field.key())).stream())
-                .map(Object::toString)
+                .map(CaseValues::toText)
                 .findFirst();
     }
 
@@ -236,7 +237,11 @@ public record FormSchema(String id, List<FormField> fields) {
             case "radio", "select" -> FormField.Kind.CHOICE;
             case "checklist", "taglist" -> FormField.Kind.CHOICES;
             case "datetime" ->
-                "date".equals(component.path("subtype").asText("date")) ? FormField.Kind.DATE : FormField.Kind.TIME;
+                switch (component.path("subtype").asText("date")) {
+                    case "date" -> FormField.Kind.DATE;
+                    case "time" -> FormField.Kind.TIME;
+                    default -> FormField.Kind.DATE_TIME;
+                };
             case "dynamiclist" -> FormField.Kind.LIST;
             default -> throw new MalformedException("form.component-type", type);
         };

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.chancery.engine.value.CanonicalJson;
 
 /**
  * A business transition, collected while the transaction runs and written to the record by

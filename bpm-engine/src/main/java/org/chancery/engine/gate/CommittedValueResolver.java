@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.value.CanonicalJson;
+import org.chancery.engine.value.StoredVariable;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.Leaf;
@@ -68,7 +70,10 @@ public final class CommittedValueResolver {
         switch (image.table().name()) {
             case "ACT_HI_DETAIL" -> {
                 if (image.value("VAR_TYPE_") != null) {
-                    add((String) image.value("NAME_"), encodeVariable(image));
+                    add(
+                            (String) image.value("NAME_"),
+                            StoredVariable.ofRow(image.value("VAR_TYPE_"), image.value("TEXT_"), image.value("LONG_"))
+                                    .toString());
                 }
             }
             case "CH_FIELD" -> {
@@ -82,14 +87,6 @@ public final class CommittedValueResolver {
 
     private void add(String name, String value) {
         rows.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(value);
-    }
-
-    /** Encodes a variable in the form that {@link HistoryAnnotator} commits to. */
-    private static String encodeVariable(RowImage detail) {
-        Object value = detail.value("TEXT_");
-        value = value == null ? detail.value("LONG_") : value;
-        value = value == null ? detail.value("DOUBLE_") : value;
-        return detail.value("VAR_TYPE_") + ":" + (value == null ? "" : value);
     }
 
     private Optional<Disclosure> findDisclosure(int transition, String name, String commitment) {

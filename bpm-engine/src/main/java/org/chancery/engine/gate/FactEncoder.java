@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.ValueKind;
 import org.operaton.bpm.engine.delegate.VariableScope;
 
 /** Converts the values that conditions and decisions read to their JSON form in records. */
@@ -19,8 +21,8 @@ final class FactEncoder {
     static Map<String, Object> read(VariableScope scope, Set<String> names) {
         Map<String, Object> facts = new TreeMap<>();
         for (String name : names) {
-            if (scope.hasVariable(name)) {
-                facts.put(name, toJsonValue(scope.getVariable(name)));
+            if (scope.hasVariable(name) && ValueKind.of(scope.getVariable(name)).isPresent()) {
+                facts.put(name, CaseValueCodec.encode(new ExpressionScope(scope).read(name)));
             }
         }
         return facts;

@@ -1,7 +1,9 @@
 package org.chancery.engine.gate;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.rowimage.RowImage;
 
@@ -17,6 +19,20 @@ public final class GateTransaction {
     private final List<BusinessTransition> transitions = new ArrayList<>();
     private long epoch = NOT_STARTED;
     private long quorumNanos;
+    private final Map<String, Mapping> mappings = new HashMap<>();
+
+    /**
+     * The origin of a computed variable.
+     *
+     * @param kind input, output, result, in or out
+     * @param calledProcess for {@code out}, the process instance that it reads; otherwise {@code null}
+     */
+    record Mapping(String kind, String calledProcess) {}
+
+    /** Returns the mappings that have been evaluated but whose variables are not yet set, by variable name. */
+    Map<String, Mapping> mappings() {
+        return mappings;
+    }
 
     /** Adds a business transition to the record of this transaction. */
     public void annotate(BusinessTransition transition) {
@@ -64,6 +80,7 @@ public final class GateTransaction {
     void clear() {
         images.clear();
         transitions.clear();
+        mappings.clear();
         epoch = NOT_STARTED;
         quorumNanos = 0;
     }

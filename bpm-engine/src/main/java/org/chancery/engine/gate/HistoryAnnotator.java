@@ -2,11 +2,13 @@ package org.chancery.engine.gate;
 
 import java.time.Instant;
 import java.util.Date;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.value.StoredVariable;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.history.event.HistoricActivityInstanceEventEntity;
@@ -142,10 +144,14 @@ final class HistoryAnnotator implements HistoryEventHandler {
             transaction.annotate(change);
         }
         // A value recorded in plaintext needs no commitment.
-        if (isPublic(event)) {
-            target.putFact(event.getVariableName(), value(event));
+        StoredVariable stored =
+                StoredVariable.ofRow(event.getSerializerName(), event.getTextValue(), event.getLongValue());
+        if (isPublic(event) && !stored.isPersonal()) {
+            target.putFact(
+                    event.getVariableName(),
+                    CaseValueCodec.encode(CaseValues.asVariable(stored.value(), OfficeZone.current())));
         } else {
-            target.withCommitment(event.getVariableName(), text(event));
+            target.withCommitment(event.getVariableName(), stored.toString());
         }
     }
 
@@ -154,28 +160,6 @@ final class HistoryAnnotator implements HistoryEventHandler {
         return INSTANCES.equals(event.getVariableName())
                 || models.publicFacts(Context.getCommandContext(), event.getProcessDefinitionId())
                         .contains(event.getVariableName());
-    }
-
-    private static Object value(HistoricVariableUpdateEventEntity event) {
-        return FactEncoder.toJsonValue(
-                switch (event.getSerializerName()) {
-                    case "boolean" -> event.getLongValue() == null ? null : event.getLongValue() == 1;
-                    case "date" -> event.getLongValue() == null ? null : new Date(event.getLongValue());
-                    case "double" -> event.getDoubleValue();
-                    case "string" -> event.getTextValue();
-                    default -> event.getLongValue();
-                });
-    }
-
-    private static String text(HistoricVariableUpdateEventEntity event) {
-        String value = event.getTextValue() != null
-                ? event.getTextValue()
-                : event.getLongValue() != null
-                        ? event.getLongValue().toString()
-                        : event.getDoubleValue() != null
-                                ? event.getDoubleValue().toString()
-                                : event.getByteValue() != null ? HexFormat.of().formatHex(event.getByteValue()) : "";
-        return event.getSerializerName() + ":" + value;
     }
 
     private void annotateAssignment(GateTransaction transaction, HistoricIdentityLinkLogEventEntity event) {

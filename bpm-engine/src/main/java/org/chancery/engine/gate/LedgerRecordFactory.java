@@ -18,6 +18,7 @@ import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.value.CanonicalJson;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;

@@ -1,5 +1,6 @@
 package org.chancery.engine.gate;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ibatis.session.Configuration;
@@ -7,6 +8,7 @@ import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSessionFactory;
 import org.apache.ibatis.transaction.Transaction;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 
@@ -26,6 +28,15 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
 
     public SharedMappingsEngineConfiguration() {
         bpmnParseFactory = SharedSchemaBpmnParse::new;
+        CaseValueSerializer.install(this);
+        skipOutputMappingOnCanceledActivities = true; // their results do not exist
+    }
+
+    @Override
+    protected List<BpmnParseListener> getDefaultBPMNParseListeners() {
+        List<BpmnParseListener> listeners = super.getDefaultBPMNParseListeners();
+        listeners.add(new ExpressionParseListener());
+        return listeners;
     }
 
     @Override

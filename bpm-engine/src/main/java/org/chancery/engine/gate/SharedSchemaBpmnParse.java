@@ -5,8 +5,10 @@ import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
 import javax.xml.validation.Schema;
 import javax.xml.validation.SchemaFactory;
+import org.operaton.bpm.engine.impl.Condition;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.operaton.bpm.engine.impl.util.xml.Element;
 import org.xml.sax.SAXException;
 
 /**
@@ -39,5 +41,14 @@ final class SharedSchemaBpmnParse extends BpmnParse {
         } catch (SAXException e) {
             throw new IllegalStateException("cannot compile Operaton's BPMN schema", e);
         }
+    }
+
+    @Override
+    protected Condition parseConditionExpression(Element condition, String ownerId) {
+        Condition parsed = super.parseConditionExpression(condition, ownerId);
+        return parsed == null
+                ? null
+                : ExpressionParseListener.TypedCondition.of(
+                        parsed, condition.getText().trim());
     }
 }

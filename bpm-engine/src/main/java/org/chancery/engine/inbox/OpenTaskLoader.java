@@ -1,6 +1,5 @@
 package org.chancery.engine.inbox;
 
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,6 +24,8 @@ import org.chancery.engine.inbox.IndexedTask.SegmentKey;
 import org.chancery.engine.inbox.IndexedTask.Timing;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TaskAssignmentRepository;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.value.StoredVariable;
 
 /** Loads open tasks by id, together with their case data. All queries use an index. */
 final class OpenTaskLoader {
@@ -137,7 +138,7 @@ final class OpenTaskLoader {
         if (!names.isEmpty()) {
             Jdbc.query(
                             connection,
-                            "select VAR_SCOPE_, NAME_, TYPE_, TEXT_, LONG_, DOUBLE_ from ACT_RU_VARIABLE"
+                            "select VAR_SCOPE_, NAME_, TYPE_, TEXT_, LONG_ from ACT_RU_VARIABLE"
                                     + " where VAR_SCOPE_ in " + placeholders(scopes) + " and NAME_ in "
                                     + placeholders(names),
                             row -> new Variable(row.getString(1), row.getString(2), value(row)),
@@ -151,17 +152,9 @@ final class OpenTaskLoader {
     }
 
     private static Optional<String> value(ResultSet row) throws SQLException {
-        return switch (row.getString("TYPE_")) {
-            case "string" -> Optional.ofNullable(row.getString("TEXT_")).filter(text -> !text.isEmpty());
-            case "short", "integer", "long" -> Optional.ofNullable(row.getString("LONG_"));
-            case "boolean" -> Optional.ofNullable(row.getString("LONG_")).map(one -> String.valueOf(one.equals("1")));
-            case "double" ->
-                Optional.of(row.getDouble("DOUBLE_"))
-                        .filter(Double::isFinite)
-                        .map(number ->
-                                BigDecimal.valueOf(number).stripTrailingZeros().toPlainString());
-            default -> Optional.empty();
-        };
+        StoredVariable stored =
+                StoredVariable.ofRow(row.getString("TYPE_"), row.getString("TEXT_"), row.getString("LONG_"));
+        return Optional.of(CaseValues.toText(stored.value())).filter(text -> !text.isEmpty());
     }
 
     private TaskIndexSegment toSegment(

@@ -1,6 +1,7 @@
 package org.chancery.engine.json;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,8 +17,9 @@ import org.chancery.ledger.Leaf;
  */
 public final class JsonCodec {
 
-    /** The mapper with Jackson's defaults, for callers that handle errors themselves. Never reconfigure it. */
-    public static final ObjectMapper JSON = new ObjectMapper();
+    /** A mapper that reads decimals exactly, for callers that handle errors themselves. Never reconfigure it. */
+    public static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private JsonCodec() {}
 

@@ -15,6 +15,7 @@ import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.shard.ShardIdScheme;
 import org.chancery.engine.shard.ShardReplica;
+import org.chancery.engine.value.CaseValueCodec;
 import org.chancery.ledger.Leaf;
 
 /**
@@ -24,7 +25,7 @@ import org.chancery.ledger.Leaf;
  * @param leaf the leaf that records it
  * @param position the index of its transition in that leaf
  * @param recipient the recipient's case number, as given by the sender
- * @param fields strings, numbers and booleans by name
+ * @param fields the values by name
  */
 record CaseMessage(String id, String name, Leaf leaf, int position, String recipient, Map<String, Object> fields) {
 
@@ -80,7 +81,7 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
                     Map<String, Object> fields = new HashMap<>();
                     JsonNode withheld = record.withheld().apply(position);
                     withheld.forEachEntry(
-                            (path, value) -> fields.put(path.substring(FACT.length()), ParsedRecord.toValue(value)));
+                            (path, value) -> fields.put(path.substring(FACT.length()), CaseValueCodec.decode(value)));
                     String recipient = String.valueOf(fields.remove(RECIPIENT));
                     return new CaseMessage(id, recorded.get(position).text("name"), leaf, position, recipient, fields);
                 });

@@ -1,7 +1,6 @@
 package org.chancery.engine.message;
 
 import java.sql.Connection;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -11,11 +10,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.gate.ExpressionScope;
 import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardIdScheme;
+import org.chancery.engine.value.CaseValueCodec;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.JavaDelegate;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -62,19 +63,11 @@ public final class SendMessageDelegate implements JavaDelegate {
 
     private static Map<String, Object> values(DelegateExecution execution, Set<String> names) {
         Map<String, Object> values = new HashMap<>();
+        ExpressionScope scope = new ExpressionScope(execution);
         for (String name : names) {
-            Optional.ofNullable(execution.getVariable(name))
-                    .ifPresent(value -> values.put(name, toMessageValue(value)));
+            Optional.ofNullable(scope.read(name)).ifPresent(value -> values.put(name, CaseValueCodec.encode(value)));
+            scope.requireNothingPersonal(name);
         }
         return values;
-    }
-
-    /** Converts dates (RFC 3339), and integers that JSON would round (RFC 8785 §3.2.2.3), to strings. */
-    private static Object toMessageValue(Object value) {
-        return switch (value) {
-            case Date moment -> moment.toInstant().toString();
-            case Long large when Math.abs(large.doubleValue()) >= 0x1p53 -> large.toString();
-            default -> value;
-        };
     }
 }

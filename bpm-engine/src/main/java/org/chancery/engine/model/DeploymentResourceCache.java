@@ -240,4 +240,12 @@ public final class DeploymentResourceCache {
             throw new EngineException.Failed("deployed form cannot be read: " + e.getMessage(), e);
         }
     }
+
+    /** Returns the start form and the task forms of a process, in file order. */
+    public Stream<FormSchema> forms(String definitionId) {
+        ProcessMetadata process = process(definitionId);
+        return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
+                .distinct()
+                .map(key -> form(definitionId, key));
+    }
 }

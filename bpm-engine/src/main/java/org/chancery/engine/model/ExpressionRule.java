@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.conformance.BoundedFeelParser;
+import org.chancery.engine.expression.JuelTemplate;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
 /**
- * Checks all text in a process with {@link JuelValidator}, and all FEEL conditions and decisions with
+ * Checks all text in a process with {@link JuelTemplate}, and all FEEL conditions and decisions with
  * {@link FeelValidator}. It is not limited to text known to be evaluated: Operaton treats even a task's documentation
  * as an expression.
  */
@@ -37,9 +38,9 @@ final class ExpressionRule implements ModelRule {
     }
 
     private static Stream<Finding> checkJuel(ModelFile file, Element element, String text) {
-        return JuelValidator.isTooLong(text)
+        return JuelTemplate.isTooLong(text)
                 ? tooLong(file, element)
-                : toFinding(file, element, JuelValidator.findForbidden(text), "model.expression");
+                : toFinding(file, element, JuelTemplate.findForbidden(text), "model.expression");
     }
 
     /** Only the element's own text is FEEL; its attributes are still JUEL. */
@@ -74,7 +75,7 @@ final class ExpressionRule implements ModelRule {
                 file,
                 element,
                 "model.expression-long",
-                Map.of("max", JuelValidator.MAX_LENGTH, "depth", JuelValidator.MAX_DEPTH)));
+                Map.of("max", JuelTemplate.MAX_LENGTH, "depth", JuelTemplate.MAX_DEPTH)));
     }
 
     private static Stream<Finding> toFinding(ModelFile file, Element element, Optional<String> part, String code) {

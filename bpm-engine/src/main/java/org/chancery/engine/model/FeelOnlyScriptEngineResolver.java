@@ -1,10 +1,13 @@
 package org.chancery.engine.model;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import javax.script.Bindings;
 import javax.script.ScriptEngine;
 import javax.script.ScriptEngineFactory;
 import javax.script.ScriptEngineManager;
+import org.chancery.engine.gate.ExpressionScope;
 import org.operaton.bpm.engine.ProcessEngineException;
 import org.operaton.bpm.engine.delegate.Expression;
 import org.operaton.bpm.engine.delegate.VariableScope;
@@ -59,7 +62,13 @@ public final class FeelOnlyScriptEngineResolver extends DefaultScriptEngineResol
             return new SourceExecutableScript(language, source) {
                 @Override
                 public Object evaluate(ScriptEngine unbounded, VariableScope scope, Bindings variables) {
-                    return feel.evaluateScript(source, variables);
+                    return ExpressionScope.evaluate(scope, source, values -> {
+                        Map<String, Object> read = new HashMap<>();
+                        scope.getVariableNames().stream()
+                                .filter(source::contains)
+                                .forEach(name -> read.put(name, values.read(name)));
+                        return feel.evaluateScript(source, read);
+                    });
                 }
             };
         }

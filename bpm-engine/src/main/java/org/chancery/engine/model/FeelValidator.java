@@ -15,6 +15,7 @@ import org.camunda.feel.syntaxtree.QualifiedFunctionInvocation;
 import org.camunda.feel.syntaxtree.Ref;
 import org.chancery.engine.conformance.BoundedFeelParser;
 import org.chancery.engine.conformance.BoundedFeelParser.SyntaxTree;
+import org.chancery.engine.expression.JuelTemplate;
 
 /**
  * Restricts the syntax tree of FEEL (DMN 1.3 §10), at deployment and before evaluation. It forbids Java functions
@@ -30,7 +31,7 @@ final class FeelValidator {
 
     /** Returns whether the text exceeds the length or nesting limit. Long operator chains use stack, as brackets do. */
     static boolean isTooLong(String text) {
-        return text.length() > JuelValidator.MAX_LENGTH || JuelValidator.isTooDeep(text, 0);
+        return text.length() > JuelTemplate.MAX_LENGTH || JuelTemplate.isTooDeep(text, 0);
     }
 
     /**

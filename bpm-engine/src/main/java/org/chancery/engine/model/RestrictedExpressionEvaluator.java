@@ -1,45 +1,68 @@
 package org.chancery.engine.model;
 
-import jakarta.el.ArrayELResolver;
-import jakarta.el.CompositeELResolver;
-import jakarta.el.ELContext;
-import jakarta.el.ELResolver;
-import jakarta.el.ListELResolver;
-import jakarta.el.MapELResolver;
 import java.lang.reflect.Method;
+import java.time.ZoneOffset;
 import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.expression.JuelTemplate;
 import org.chancery.engine.gate.CommandBudget;
+import org.chancery.engine.gate.ExpressionScope;
+import org.chancery.engine.gate.OfficeZone;
+import org.chancery.engine.gate.ReadOnlyExpression;
+import org.chancery.engine.value.CaseValues;
+import org.operaton.bpm.dmn.engine.impl.spi.el.ElProvider;
 import org.operaton.bpm.engine.ProcessEngineException;
+import org.operaton.bpm.engine.impl.el.ElProviderCompatible;
 import org.operaton.bpm.engine.impl.el.Expression;
-import org.operaton.bpm.engine.impl.el.JuelExpressionManager;
-import org.operaton.bpm.engine.impl.el.ReadOnlyMapELResolver;
-import org.operaton.bpm.engine.impl.el.VariableContextElResolver;
-import org.operaton.bpm.engine.impl.el.VariableScopeElResolver;
+import org.operaton.bpm.engine.impl.el.ExpressionManager;
 
 /**
- * Restricts expressions at run time, as a second line of defence. Expressions from outside a validated deployment
- * (queries, filters, variables) are checked when parsed, and bean properties and methods cannot be resolved at all.
- * Service task handlers resolve before variables, so a variable cannot shadow one.
+ * Evaluates all of Operaton's JUEL as a {@link JuelTemplate}, including expressions from outside a validated deployment,
+ * such as queries. Service task handlers resolve before variables, so a variable cannot shadow one.
  */
-public final class RestrictedExpressionEvaluator extends JuelExpressionManager {
+public record RestrictedExpressionEvaluator(Map<Object, Object> handlers)
+        implements ExpressionManager, ElProviderCompatible {
 
     /** An expression has no loops, so its result is at most as long as its source and the texts that it reads. */
     private static final CommandBudget CHARACTERS_READ = new CommandBudget(5_000_000);
 
-    private final Map<Object, Object> handlers;
-
-    public RestrictedExpressionEvaluator(Map<Object, Object> handlers) {
-        super(handlers);
-        this.handlers = handlers;
+    @Override
+    public Expression createExpression(String text) {
+        JuelTemplate template;
+        try {
+            template = JuelTemplate.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new ProcessEngineException("Expression '" + text + "' is rejected at '" + e.getMessage()
+                    + "': only variables, literals and operators are allowed");
+        }
+        Optional<Object> handler = template.variableNames().stream()
+                .filter(handlers::containsKey)
+                .map(handlers::get)
+                .findFirst();
+        return new ReadOnlyExpression(
+                text,
+                template.isLiteral(),
+                variables -> handler.orElseGet(
+                        () -> ExpressionScope.evaluate(variables, text, scope -> evaluate(text, template, scope))));
     }
 
-    @Override
-    public Expression createExpression(String expression) {
-        JuelValidator.findForbidden(expression).ifPresent(part -> {
-            throw new ProcessEngineException("Expression '" + expression + "' is rejected at '" + part
-                    + "': only variables, literals and operators are allowed");
-        });
-        return super.createExpression(expression);
+    private static Object evaluate(String text, JuelTemplate template, ExpressionScope scope) {
+        try {
+            return template.evaluate(
+                    name -> read(text, scope, name), template.isLiteral() ? ZoneOffset.UTC : OfficeZone.current());
+        } catch (IllegalArgumentException e) {
+            throw new EngineException.NotPermitted("value.wrong-type", Map.of("expression", text));
+        }
+    }
+
+    private static Object read(String text, ExpressionScope scope, String name) {
+        Object value = scope.read(name);
+        if (value == null && !scope.has(name)) {
+            throw new EngineException.NotPermitted(ExpressionScope.NOT_SET, Map.of("expression", text, "name", name));
+        }
+        CHARACTERS_READ.spend(CaseValues.toText(value).length());
+        return value;
     }
 
     /** Ignores Operaton's clock and user functions, which models must not call. */
@@ -47,23 +70,9 @@ public final class RestrictedExpressionEvaluator extends JuelExpressionManager {
     public void addFunction(String name, Method function) {}
 
     @Override
-    protected ELResolver createElResolver() {
-        CompositeELResolver resolver = new CompositeELResolver() {
-            @Override
-            public Object getValue(ELContext context, Object base, Object property) {
-                Object value = super.getValue(context, base, property);
-                if (value instanceof String text) {
-                    CHARACTERS_READ.spend(text.length());
-                }
-                return value;
-            }
+    public ElProvider toElProvider() {
+        return text -> {
+            throw new ProcessEngineException("Decisions must use FEEL");
         };
-        resolver.add(new ReadOnlyMapELResolver(handlers));
-        resolver.add(new VariableScopeElResolver());
-        resolver.add(new VariableContextElResolver());
-        resolver.add(new ArrayELResolver(true));
-        resolver.add(new ListELResolver(true));
-        resolver.add(new MapELResolver(true));
-        return resolver;
     }
 }

@@ -48,6 +48,7 @@ import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.delegation.DefaultOrganisationService;
 import org.chancery.engine.documents.DefaultDocumentService;
+import org.chancery.engine.documents.PersonalValueSession;
 import org.chancery.engine.documents.TaskDraftCleanupListener;
 import org.chancery.engine.erasure.CaseErasureExecutor;
 import org.chancery.engine.erasure.DefaultErasureService;
@@ -226,7 +227,10 @@ public final class EngineBootstrap {
         listeners.add(new TaskDraftCleanupListener());
         engine.setCustomPreBPMNParseListeners(listeners);
         engine.setCustomSessionFactories(List.of(
-                TaskAuthorizationSession.factory(shard, config.clock()), AuthorizedExternalTaskSelector.factory()));
+                TaskAuthorizationSession.factory(shard, config.clock()),
+                AuthorizedExternalTaskSelector.factory(),
+                PersonalValueSession.factory(
+                        keys, () -> shard.replica().models().files())));
         List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());
         handlers.add(searchIndexer);
         engine.setCustomHistoryEventHandlers(handlers);

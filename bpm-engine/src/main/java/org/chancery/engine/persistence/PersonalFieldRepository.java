@@ -166,7 +166,7 @@ public record PersonalFieldRepository(Connection connection, SubjectKeyStore key
         return entries;
     }
 
-    private List<EncryptedRow> loadRows(String caseNumber) {
+    public List<EncryptedRow> loadRows(String caseNumber) {
         return Jdbc.query(
                 connection,
                 "select FIELD_, PERSON_ID_, CIPHERTEXT_ from CH_FIELD where CASE_NUMBER_ = ?",

@@ -16,6 +16,7 @@ import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
+import org.chancery.engine.value.CaseValues;
 
 /** The personal values in a submitted form, each with the subject whose key encrypts it. */
 public final class SubmittedPersonalData {
@@ -53,7 +54,7 @@ public final class SubmittedPersonalData {
             if (!field.takesPersonal() || !values.containsKey(field.key())) {
                 continue; // fields that were not submitted stay unchanged
             }
-            String text = values.get(field.key()).toString();
+            String text = CaseValues.toText(values.get(field.key()));
             if (field.isPersonList()) {
                 entries.addList(field, text, stored.apply(field.key()));
             } else if (!text.equals(FormInputValidator.CLEARED) || hasValue.test(field.key())) {

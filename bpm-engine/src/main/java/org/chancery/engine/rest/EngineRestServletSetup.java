@@ -17,7 +17,6 @@ import org.operaton.bpm.engine.rest.exception.JsonParseExceptionHandler;
 import org.operaton.bpm.engine.rest.hal.JacksonHalJsonProvider;
 import org.operaton.bpm.engine.rest.impl.FetchAndLockContextListener;
 import org.operaton.bpm.engine.rest.impl.OperatonRestResources;
-import org.operaton.bpm.engine.rest.mapper.JacksonConfigurator;
 import org.operaton.bpm.engine.rest.mapper.MultipartPayloadProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +54,7 @@ public final class EngineRestServletSetup {
                 .registerClasses(OperatonRestResources.getResourceClasses())
                 // Operaton's providers, except its exception mappers; ours also handle the gate's rejections
                 .registerClasses(Set.of(
-                        JacksonConfigurator.class,
+                        CaseValueJacksonConfigurator.class,
                         JsonMappingExceptionHandler.class,
                         JsonParseExceptionHandler.class,
                         MultipartPayloadProvider.class,

@@ -91,12 +91,7 @@ record RestRequestBody(JsonNode json) {
         if (typedValue && FORBIDDEN_TYPES.contains(type.asText().toLowerCase(Locale.ROOT))) {
             return true;
         }
-        for (JsonNode child : node) {
-            if (containsJavaObjects(child)) {
-                return true;
-            }
-        }
-        return false;
+        return node.valueStream().anyMatch(RestRequestBody::containsJavaObjects);
     }
 
     /** Returns whether a list outside a variable's value contains null, on which Operaton's resources fail. */

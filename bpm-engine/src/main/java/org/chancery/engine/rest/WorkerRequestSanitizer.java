@@ -2,6 +2,7 @@ package org.chancery.engine.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,12 @@ import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.task.WorkerPermissions;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.value.StoredVariable;
+import org.chancery.engine.value.ValueKind;
 import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
@@ -28,7 +34,8 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
  * {@code workerResults} property and throw only declared errors. Free text is dropped, because it may quote personal
  * data and would be stored permanently.
  *
- * <p>Messages and signals follow the naming rule for topics, and can neither set nor return variables.
+ * <p>Messages and signals follow the naming rule for topics, and cannot return variables. A message may set
+ * those that all its receivers list in {@code messageFields}.
  */
 final class WorkerRequestSanitizer {
 
@@ -90,9 +97,10 @@ final class WorkerRequestSanitizer {
                 requireOwnName(
                         actor,
                         json.path(MESSAGE.equals(path) ? "messageName" : "name").asText());
-                checkMessage(json);
+                checkMessage(MESSAGE.equals(path) ? json : json.without("messageName"));
                 requireAllJurisdictions(actor);
             }
+            variableMembers(json).flatMap(JsonNode::valueStream).forEach(WorkerRequestSanitizer::toCaseValue);
         } else if (!body.json().isMissingNode()
                 && !(unlock && body.json().isNull())) { // the Java client sends null for unlock
             throw new NotPermitted("rest.not-offered", Map.of());
@@ -182,18 +190,77 @@ final class WorkerRequestSanitizer {
         }
     }
 
-    private static void checkMessage(ObjectNode json) {
+    private void checkMessage(ObjectNode json) {
         if (RestRequestBody.isSet(json.path("variablesInResultEnabled"))) {
             throw new NotPermitted("rest.message-result", Map.of());
         }
-        variableNames(json).findFirst().ifPresent(WorkerRequestSanitizer::rejectVariable);
+        if (variableNames(json).findAny().isPresent()) {
+            List<Set<String>> receivers = findReceiverFields(
+                    json.path("messageName").asText(), json.path("businessKey").asText());
+            variableNames(json)
+                    .filter(name ->
+                            receivers.isEmpty() || !receivers.stream().allMatch(fields -> fields.contains(name)))
+                    .findFirst()
+                    .ifPresent(WorkerRequestSanitizer::rejectVariable);
+        }
+    }
+
+    /** Returns the fields of each element of the case that waits for the message. */
+    private List<Set<String>> findReceiverFields(String message, String caseNumber) {
+        RuntimeService runtime = engine.getRuntimeService();
+        return runtime.createProcessInstanceQuery().processInstanceBusinessKey(caseNumber).list().stream()
+                .flatMap(process -> runtime
+                        .createEventSubscriptionQuery()
+                        .processInstanceId(process.getId())
+                        .eventType("message")
+                        .eventName(message)
+                        .list()
+                        .stream()
+                        .map(waiting -> files.process(process.getProcessDefinitionId())
+                                .messaging()
+                                .fieldsAt(waiting.getActivityId())))
+                .toList();
+    }
+
+    /** Rewrites a typed value so that Operaton neither rounds it nor keeps it out of the record. */
+    private static void toCaseValue(JsonNode variable) {
+        if (!(variable instanceof ObjectNode typed)) {
+            throw CaseValues.invalid();
+        }
+        String kind = typed.path("valueInfo").path("kind").asText();
+        typed.remove("valueInfo"); // witnesses could not check a path that a transient value chose
+        JsonNode value = typed.path("value");
+        String type = typed.path("type").asText("").toLowerCase(Locale.ROOT);
+        if (value.isNull() || value.isMissingNode()) {
+            typed.removeAll();
+            return;
+        }
+        Object exact = switch (type) {
+            case "" -> CaseValueCodec.decode(value);
+            case "json" -> value.isTextual() ? CaseValueCodec.read(value.asText()) : CaseValueCodec.decode(value);
+            case "double" -> CaseValues.parse(ValueKind.NUMBER, value.asText());
+            case "string" ->
+                kind.isEmpty()
+                        ? typed
+                        : CaseValues.parse(
+                                ValueKind.forTypeName(kind).orElseThrow(CaseValues::invalid), value.asText());
+            case "boolean", "short", "integer", "long", "date" -> typed;
+            default -> throw CaseValues.invalid();
+        };
+        if (exact != typed) {
+            typed.put("type", StoredVariable.JSON).put("value", CaseValueCodec.write(exact));
+        }
     }
 
     /** Returns the names of the variables that the body would set, through any variables member. */
     private static Stream<String> variableNames(ObjectNode json) {
-        return json.properties().stream()
+        return variableMembers(json).flatMap(JsonNode::propertyStream).map(Map.Entry::getKey);
+    }
+
+    private static Stream<JsonNode> variableMembers(ObjectNode json) {
+        return json.propertyStream()
                 .filter(member -> member.getKey().toLowerCase(Locale.ROOT).contains("variables"))
-                .flatMap(member -> member.getValue().properties().stream().map(Map.Entry::getKey));
+                .map(Map.Entry::getValue);
     }
 
     private static void rejectVariable(String variable) {

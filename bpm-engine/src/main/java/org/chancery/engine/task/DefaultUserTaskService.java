@@ -20,6 +20,8 @@ import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.ExpressionScope;
+import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
@@ -116,11 +118,13 @@ public final class DefaultUserTaskService implements UserTaskService {
         Map<String, Object> values = new HashMap<>();
         for (FormField field : form.fields()) {
             // Never fill a public field with personal data: submitting the form would store it in plaintext.
-            Optional<Object> value = Optional.ofNullable(personal.get(field.key()))
-                    .filter(stored -> field.personal())
-                    .flatMap(PersonalFieldRepository.Decrypted::value)
-                    .map(Object.class::cast)
-                    .or(() -> Optional.ofNullable(task.getVariable(field.key())));
+            ExpressionScope scope = new ExpressionScope(task);
+            Optional<Object> value = task.hasVariable(field.key())
+                    ? Optional.ofNullable(scope.read(field.key()))
+                            .filter(read -> field.personal() || !scope.hasReadPersonal())
+                    : Optional.ofNullable(personal.get(field.key()))
+                            .filter(stored -> field.personal())
+                            .flatMap(PersonalFieldRepository.Decrypted::value);
             value.ifPresent(stored -> values.put(field.key(), toFormValue(field, stored)));
         }
         return values;
@@ -198,12 +202,23 @@ public final class DefaultUserTaskService implements UserTaskService {
         Map<String, Object> variables = new HashMap<>();
         form.fields().stream()
                 .filter(field -> !field.personal() && !field.readOnly())
-                .forEach(field -> variables.put(field.key(), values.get(field.key())));
+                .forEach(field -> variables.put(field.key(), values.getOrDefault(field.key(), field.emptyValue())));
         caseOf(connection, task).ifPresent(file -> {
             SubmittedPersonalData personal = personalEntries(connection, file, form, values);
             rejectErasedSubjects(personal);
             persons.addAll(personal.persons());
             storePersonalData(connection, file, personal);
+            // A variable that a mapping has set would otherwise hide the new value.
+            form.fields().stream()
+                    .filter(field ->
+                            field.takesPersonal() && values.containsKey(field.key()) && task.hasVariable(field.key()))
+                    .forEach(field -> variables.put(
+                            field.key(),
+                            PersonalValue.Store.current()
+                                    .flatMap(store -> store.findField(task.getExecution(), field.key()))
+                                    .filter(value -> value.value() != null
+                                            && !value.subjects().isEmpty())
+                                    .orElse(null)));
             form.title(values).ifPresent(title -> new CaseRepository(connection).updateTitle(file.number(), title));
         });
         engine.getTaskService().complete(taskId, variables);

@@ -21,6 +21,7 @@ import org.camunda.feel.impl.interpreter.BuiltinFunctions;
 import org.camunda.feel.valuemapper.ValueMapper;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.conformance.BoundedFeelParser;
+import org.chancery.engine.expression.JuelTemplate;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,7 +65,7 @@ class HostileExpressionsTest {
                 "${name.'class'}",
             })
     void expressionBeyondVariablesAndOperatorsIsRejected(String expression) {
-        assertThat(JuelValidator.findForbidden(expression)).as(expression).isPresent();
+        assertThat(JuelTemplate.findForbidden(expression)).as(expression).isPresent();
         assertThat(findings(condition("", expression)))
                 .as(expression)
                 .extracting(Finding::code, Finding::element)
@@ -190,7 +191,7 @@ class HostileExpressionsTest {
     @ValueSource(
             strings = {"-", "if true then ", "for x in [1] return ", "some x in [true] satisfies ", "1 + ", "1 ** "})
     void longestTextThatIsReadDoesNotEndTheStack(String part) throws Exception {
-        String text = part.repeat((JuelValidator.MAX_LENGTH - 1) / part.length()) + "1";
+        String text = part.repeat((JuelTemplate.MAX_LENGTH - 1) / part.length()) + "1";
         assertThat(FeelValidator.isTooLong(text)).isFalse();
         AtomicReference<Throwable> ended = new AtomicReference<>();
         Thread job = new Thread(() -> FeelEngineBuilder.forJava().build().evaluateExpression(text, Map.of()));

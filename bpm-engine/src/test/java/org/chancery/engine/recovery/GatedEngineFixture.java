@@ -16,6 +16,7 @@ import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.gate.ProcessEngineConfigurer;
 import org.chancery.engine.h2.H2ConnectionPool;
+import org.chancery.engine.model.RestrictedExpressionEvaluator;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Ledger;
@@ -94,6 +95,7 @@ public final class GatedEngineFixture implements AutoCloseable {
         gated = new GatedDataSource(database, gate);
         configuration = ProcessEngineConfigurer.configure(
                 "test-" + count++, gated, clock, List.of(), Map.of(), Optional.of(gate));
+        configuration.setExpressionManager(new RestrictedExpressionEvaluator(Map.of()));
         engine = configuration.buildProcessEngine();
         EngineCacheInvalidator caches = new EngineCacheInvalidator(configuration);
         gate.onRejection(caches::invalidateAll);

@@ -29,9 +29,9 @@ import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.identity.ActorContext;
 
 /** Operaton's REST API on a free port, with a client. A request header replaces authentication. */
-final class RestServerFixture implements AutoCloseable {
+public final class RestServerFixture implements AutoCloseable {
 
-    static final Actor WORKER = new Actor("p-worker", "it", Set.of(Role.CLERK), Set.of("it-worker"));
+    public static final Actor WORKER = new Actor("p-worker", "it", Set.of(Role.CLERK), Set.of("it-worker"));
     static final Actor RIVAL = new Actor("p-rival", "it", Set.of(Role.CLERK), Set.of("it-worker"));
 
     /** A worker of another organisation. */
@@ -61,7 +61,7 @@ final class RestServerFixture implements AutoCloseable {
     private final Tomcat tomcat = new Tomcat();
     private final String base;
 
-    RestServerFixture(Servlet resources, Filter guard, ServletContextListener listener, Path directory)
+    public RestServerFixture(Servlet resources, Filter guard, ServletContextListener listener, Path directory)
             throws LifecycleException {
         tomcat.setBaseDir(directory.toString());
         tomcat.setPort(0);
@@ -107,7 +107,7 @@ final class RestServerFixture implements AutoCloseable {
         };
     }
 
-    HttpResponse<String> call(String user, String method, String path, String body)
+    public HttpResponse<String> call(String user, String method, String path, String body)
             throws IOException, InterruptedException {
         return send(request(user, path)
                 .header("Content-Type", "application/json")

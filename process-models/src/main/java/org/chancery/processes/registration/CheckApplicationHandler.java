@@ -66,8 +66,7 @@ final class CheckApplicationHandler implements ServiceTaskHandler {
     }
 
     private static List<String> corporateShareholderCodes(Context context) {
-        return FormListParser.column(
-                context.variable("corporateShareholders").map(String.class::cast), "corporateCode");
+        return FormListParser.column(context.variable("corporateShareholders"), "corporateCode");
     }
 
     private static BigDecimal number(Context context, String variable) {
@@ -83,8 +82,8 @@ final class CheckApplicationHandler implements ServiceTaskHandler {
         context.setVariable(
                 "nameFree", CompanyNameRegister.isAvailable(context.registers(), text(context, "companyName")));
         context.setVariable("addressKnown", data.isKnownAddress(text(context, "division"), text(context, "address")));
-        boolean licenceFirst = FormListParser.items(context.variable("scope").map(String.class::cast)).stream()
-                .anyMatch(data::requiresPriorLicence);
+        boolean licenceFirst =
+                FormListParser.items(context.variable("scope")).stream().anyMatch(data::requiresPriorLicence);
         context.setVariable(
                 "preLicenceMissing", licenceFirst && text(context, "preLicence").isBlank());
     }

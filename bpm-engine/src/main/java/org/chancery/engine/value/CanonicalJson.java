@@ -1,6 +1,7 @@
-package org.chancery.engine.gate;
+package org.chancery.engine.value;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
 import org.erdtman.jcs.NumberToJSON;
 
 /** Writes maps, collections, strings, numbers, booleans and {@code null} as canonical JSON (RFC 8785). */
-final class CanonicalJson {
+public final class CanonicalJson {
 
     /** Larger integers are not exact as JSON numbers, so they are written as strings. */
     private static final long MAX_EXACT = (1L << 53) - 1;
@@ -17,7 +18,7 @@ final class CanonicalJson {
 
     private CanonicalJson() {}
 
-    static byte[] write(Object value) {
+    public static byte[] write(Object value) {
         CanonicalJson json = new CanonicalJson();
         json.writeValue(value);
         return json.out.toString().getBytes(StandardCharsets.UTF_8);
@@ -28,6 +29,7 @@ final class CanonicalJson {
             case null -> out.append("null");
             case Boolean bool -> out.append(bool);
             case Double number -> writeDouble(number);
+            case BigDecimal number -> writeDouble(number.doubleValue());
             case Float number -> writeDouble(number);
             case Number number -> writeInteger(number.longValue());
             case Map<?, ?> map -> writeObject(map);
