@@ -30,7 +30,7 @@ final class AsyncEventChecker {
             List<CheckerFinding> all =
                     byEvent.values().stream().flatMap(Optional::stream).toList();
             List<CheckerFinding> unchecked = all.stream()
-                    .filter(finding -> finding.kind() == CheckerFinding.Kind.NOT_JUDGED)
+                    .filter(finding -> finding.kind() != CheckerFinding.Kind.DEVIATION)
                     .toList();
             return unchecked.isEmpty() ? all : unchecked;
         }

@@ -91,7 +91,7 @@ public final class BpmnConformanceChecker implements ConformanceChecker {
                 Stream.of(new ConformanceFinding.Deviation(
                         finding.caseName(), finding.leaf(), finding.element(), formatter.format(finding)));
             case RECORDED -> toRecordedFindings(finding);
-            case PROPOSED -> Stream.of();
+            case PROPOSED, PREMISE -> Stream.of();
             case NOT_JUDGED, OMISSION ->
                 Stream.of(new ConformanceFinding.Unchecked(finding.leaf(), formatter.format(finding)));
         };

@@ -40,7 +40,7 @@ public record CaseCertificate(String origin, long size, String root, CaseConform
      * Returns the bytes to sign: JSON with sorted keys and no white space (RFC 8785), containing only strings and
      * integers. {@code verdict} is {@code followed}, {@code deviated}, {@code recorded} or {@code not-judged}.
      * {@code deviations}, {@code recorded} (omitted if empty) and {@code notJudged} are in log order, so the first
-     * deviation is where the case left its model.
+     * deviation is where the case left its model. So are the {@code premises}, which are omitted if empty.
      */
     public byte[] statement() {
         Map<String, Object> members = new TreeMap<>();
@@ -65,6 +65,9 @@ public record CaseCertificate(String origin, long size, String root, CaseConform
             members.put("recorded", toJson(result.recorded()));
         }
         members.put("notJudged", toJson(result.unchecked()));
+        if (!result.premises().isEmpty()) {
+            members.put("premises", toJson(result.premises()));
+        }
         try {
             return JSON.writeValueAsString(members).getBytes(StandardCharsets.UTF_8);
         } catch (JsonProcessingException e) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param steps the number of transitions so far
  * @param ended the end time; empty while it is running
  * @param findings in log order
+ * @param premises what was accepted without a check; they do not affect the verdict
  */
 public record CaseConformance(
         String caseName,
@@ -22,7 +23,8 @@ public record CaseConformance(
         long lastLeaf,
         long steps,
         Optional<Instant> ended,
-        List<CheckerFinding> findings) {
+        List<CheckerFinding> findings,
+        List<CheckerFinding> premises) {
 
     /** The overall verdict for a case. */
     public enum Verdict {
@@ -38,6 +40,7 @@ public record CaseConformance(
 
     public CaseConformance {
         findings = List.copyOf(findings);
+        premises = List.copyOf(premises);
     }
 
     public Verdict verdict() {

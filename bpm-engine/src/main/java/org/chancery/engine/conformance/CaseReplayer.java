@@ -1,6 +1,5 @@
 package org.chancery.engine.conformance;
 
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -49,6 +48,7 @@ final class CaseReplayer {
     private final ErasureChecker erasures;
     private final SlaConformanceChecker slaClock;
     private RecordCheckState recordState = new RecordCheckState();
+    private VariableChecker variables;
     private Optional<RecordStep> last = Optional.empty();
     /**
      * The first entry that cannot be checked, because of a missing model, an unreadable record or a checker failure.
@@ -64,6 +64,7 @@ final class CaseReplayer {
         assignments = new TaskAuthorizationChecker(state, findings);
         erasures = new ErasureChecker(state, findings);
         slaClock = new SlaConformanceChecker(state, findings);
+        variables = new VariableChecker(state, recordState, feel, findings);
     }
 
     ReplayedCaseState state() {
@@ -140,15 +141,17 @@ final class CaseReplayer {
             return;
         }
         switch (step.type()) {
-            case "started" -> startActivity(step).ifPresent(state::open);
+            case "started" -> startActivity(step).ifPresent(activity -> open(step, activity));
             case "passed" ->
                 startActivity(step).ifPresent(activity -> {
-                    state.open(activity);
+                    open(step, activity);
                     endActivity(step, activity);
                 });
             case "completed" -> onCompleted(step);
-            case "cancelled" ->
+            case "cancelled" -> {
+                variables.onCancelled(step);
                 new CancellationChecker(state, recordState, timers, findings).check(step, this::startActivity);
+            }
             case "taken" -> new OutgoingFlowTracker(state, recordState, feel, findings).onFlowTaken(step);
             case "claimed", "assigned", "released" ->
                 state.activity(step.instance())
@@ -180,6 +183,7 @@ final class CaseReplayer {
         if (!isUncheckable()) {
             try {
                 new RecordEndChecker(state, recordState, feel, findings, last).check();
+                last.ifPresent(variables::reportMissing);
                 slaClock.endOfRecord(last);
             } catch (RuntimeException | StackOverflowError e) {
                 onCheckerFailure(last.orElseThrow(), e);
@@ -190,6 +194,15 @@ final class CaseReplayer {
                         step -> step.actor().ifPresent(actor -> state.deviatingActors.put(step.leaf(), actor.key())));
         recordState = new RecordCheckState();
         last = Optional.empty();
+        variables = new VariableChecker(state, recordState, feel, findings);
+    }
+
+    private void open(RecordStep step, ReplayedActivity activity) {
+        state.open(activity);
+        if (activity.scope.multiInstanceBody && !activity.node.forCompensation() && !state.isCompensating()) {
+            instances().setLoopVariables(step, activity);
+        }
+        variables.onActivityStarted(step, activity);
     }
 
     private Optional<ReplayedActivity> startActivity(RecordStep step) {
@@ -280,7 +293,9 @@ final class CaseReplayer {
             stopCheckingFrom(step.leaf());
             return;
         }
-        state.start(model.get(), step.model().get(), step.instance(), Optional.of(caller), step.timerStart());
+        ReplayScope called =
+                state.start(model.get(), step.model().get(), step.instance(), Optional.of(caller), step.timerStart());
+        variables.expectCallParameters(called, VariableMapping.IN);
     }
 
     private Optional<ReplayedActivity> startActivity(RecordStep step, ReplayScope scope) {
@@ -367,6 +382,8 @@ final class CaseReplayer {
         state.close(scope);
         scope.owner.ifPresentOrElse(
                 caller -> {
+                    variables.reportMissing(step);
+                    variables.expectCallParameters(scope, VariableMapping.OUT);
                     caller.calledProcessEnded = true;
                     caller.childScope = Optional.empty();
                 },
@@ -376,16 +393,14 @@ final class CaseReplayer {
     private void endActivity(RecordStep step, ReplayedActivity activity) {
         new ActivityEndChecker(state, recordState, timers, assignments, instances(), findings).check(step, activity);
         state.end(activity);
+        variables.onActivityEnded(activity);
         new OutgoingFlowTracker(state, recordState, feel, findings).onActivityEnded(step, activity);
     }
 
     private void applyVariables(RecordStep step) {
-        Optional<ReplayScope> scope = state.scope(step.instance());
-        step.facts().forEach((name, value) -> {
-            scope.ifPresent(found -> found.facts.put(name, value));
-            recordState.assigned.computeIfAbsent(name, n -> new ArrayList<>()).add(value);
-        });
-        scope.filter(found -> found.multiInstanceBody && step.facts().containsKey(MultiInstanceChecker.COUNT))
+        variables.apply(step);
+        state.scope(step.instance())
+                .filter(found -> found.multiInstanceBody && step.facts().containsKey(MultiInstanceChecker.COUNT))
                 .ifPresent(body -> instances()
                         .computeExpectedCount(body, body.node.multiInstance().orElseThrow()));
     }

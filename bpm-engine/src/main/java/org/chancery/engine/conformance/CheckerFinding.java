@@ -26,6 +26,8 @@ public record CheckerFinding(
         DEVIATION,
         /** The public records are not sufficient for a check. Must never be treated as conformant. */
         NOT_JUDGED,
+        /** A value was accepted without a check, because it is withheld or was supplied from outside the model. */
+        PREMISE,
         /** Something that should have happened has not. */
         OMISSION,
         /** An authorised user proposed a reason for a deviation. This has no effect yet. */

@@ -15,4 +15,8 @@ public record EvaluationFacts(Map<String, Object> values, Predicate<String> with
     static EvaluationFacts of(Map<String, Object> values, Set<String> publicNames) {
         return new EvaluationFacts(values, name -> !publicNames.contains(name) && !values.containsKey(name));
     }
+
+    ExpressionResult read(String name) {
+        return withheld.test(name) ? ExpressionResult.missing(Set.of(name)) : ExpressionResult.of(values.get(name));
+    }
 }

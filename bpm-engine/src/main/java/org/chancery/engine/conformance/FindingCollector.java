@@ -12,7 +12,7 @@ final class FindingCollector {
 
     private final String caseName;
     private final List<CheckerFinding> all = new ArrayList<>();
-    private final Set<CheckerFinding> known = new HashSet<>();
+    private final Set<Object> known = new HashSet<>();
     private int drained;
 
     FindingCollector(String caseName) {
@@ -35,8 +35,10 @@ final class FindingCollector {
         add(new CheckerFinding(kind, caseName, leaf, step, element, code, details));
     }
 
+    /** Lists a premise only where it first occurs. */
     void add(CheckerFinding finding) {
-        if (known.add(finding)) {
+        boolean premise = finding.kind() == CheckerFinding.Kind.PREMISE;
+        if (known.add(premise ? List.of(finding.element(), finding.code(), finding.details()) : finding)) {
             all.add(finding);
         }
     }
@@ -52,16 +54,24 @@ final class FindingCollector {
                 CheckerFinding.Kind.DEVIATION, caseName, step.leaf(), step.number(), element, code, details);
     }
 
-    /** Creates an unchecked finding without adding it. */
+    /** Creates an unchecked finding, or a premise if facts are withheld, without adding it. */
     CheckerFinding newUnchecked(RecordStep step, String element, String code, Set<String> facts) {
         Map<String, String> details = Map.of("facts", String.join(", ", new TreeSet<>(facts)));
         return new CheckerFinding(
-                CheckerFinding.Kind.NOT_JUDGED, caseName, step.leaf(), step.number(), element, code, details);
+                code.equals("withheld") ? CheckerFinding.Kind.PREMISE : CheckerFinding.Kind.NOT_JUDGED,
+                caseName,
+                step.leaf(),
+                step.number(),
+                element,
+                code,
+                details);
     }
 
-    /** Returns the findings added since the previous call. */
+    /** Returns the findings added since the previous call, except premises. */
     List<CheckerFinding> drainNew() {
-        List<CheckerFinding> fresh = List.copyOf(all.subList(drained, all.size()));
+        List<CheckerFinding> fresh = all.subList(drained, all.size()).stream()
+                .filter(finding -> finding.kind() != CheckerFinding.Kind.PREMISE)
+                .toList();
         drained = all.size();
         return fresh;
     }

@@ -2,9 +2,9 @@ package org.chancery.engine.conformance;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Checks multi-instance activities: the instance count, when each may start and when enough have ended. */
 final class MultiInstanceChecker {
@@ -38,20 +38,61 @@ final class MultiInstanceChecker {
     /** Evaluates the model's cardinality once, when the count is recorded and before the first instance starts. */
     void computeExpectedCount(ReplayScope body, ProcessNode.MultiInstance multiInstance) {
         if (body.expectedInstances.isEmpty()) {
+            ExpressionResult items = evaluateCollection(body, multiInstance);
+            body.items = items.value() instanceof List<?> list ? Optional.of(list) : Optional.empty();
             body.expectedInstances = multiInstance
                     .cardinality()
                     .map(expected -> expected.text().matches("\\d{1,9}")
                             ? ExpressionResult.of(new BigDecimal(expected.text()))
                             : feel.evaluate(expected, body.evaluationFacts()))
-                    .or(() -> Optional.of(ExpressionResult.missing(
-                            Set.of(multiInstance.collection())))); // the size of a collection is not public
+                    .or(() -> Optional.of(
+                            items.known()
+                                    ? ExpressionResult.of(
+                                            body.items.map(List::size).orElse(0))
+                                    : items));
+        }
+    }
+
+    private ExpressionResult evaluateCollection(ReplayScope body, ProcessNode.MultiInstance multiInstance) {
+        EvaluationFacts facts = body.parent().orElseThrow().evaluationFacts();
+        String collection = multiInstance.collection();
+        return collection.contains("{")
+                ? feel.evaluate(new ModelExpression(collection, ""), facts)
+                : facts.read(collection);
+    }
+
+    /** Derives an instance's loop counter and item from its index. Records contain neither. */
+    void setLoopVariables(RecordStep step, ReplayedActivity instance) {
+        ReplayScope body = instance.scope;
+        ProcessNode.MultiInstance multiInstance = body.node.multiInstance().orElseThrow();
+        int index = step.members().get("index") instanceof Integer recorded ? recorded : -1;
+        boolean valid = multiInstance.sequential()
+                ? index == body.instancesStarted - 1
+                : index >= 0
+                        && body.facts.get(COUNT) instanceof Number count
+                        && index < Math.max(count.intValue(), body.instancesStarted);
+        if ((!body.startedIndexes.add(index) || !valid) && recordState.interventions.isEmpty()) {
+            reportMismatch(step, body, String.valueOf(index + 1), String.valueOf(body.instancesStarted));
+        }
+        instance.locals().put("loopCounter", BigDecimal.valueOf(index));
+        body.facts.put("nrOfActiveInstances", ReplayScope.WITHHELD);
+        body.facts.put("nrOfCompletedInstances", ReplayScope.WITHHELD);
+        if (!multiInstance.elementVariable().isEmpty()) {
+            body.facts.put(multiInstance.elementVariable(), ReplayScope.WITHHELD);
+            // A sequential loop reads the collection again, at a time that the record does not show.
+            body.items
+                    .filter(items -> valid && index < items.size())
+                    .filter(items -> !multiInstance.sequential()
+                            || items.equals(
+                                    evaluateCollection(body, multiInstance).value()))
+                    .ifPresent(items -> instance.locals().put(multiInstance.elementVariable(), items.get(index)));
         }
     }
 
     private void checkCount(RecordStep step, ReplayScope body, ProcessNode.MultiInstance multiInstance) {
         computeExpectedCount(body, multiInstance);
         ExpressionResult expected = body.expectedInstances.orElseThrow();
-        Object recorded = body.facts.get(COUNT);
+        Object recorded = body.facts.getOrDefault(COUNT, 0);
         if (!expected.known()) {
             findings.addUnchecked(step, body.node.id(), expected);
         } else if (!RecordedValues.areEqual(expected.value(), recorded)) {
@@ -63,7 +104,7 @@ final class MultiInstanceChecker {
     void checkEnd(RecordStep step, ReplayedActivity activity) {
         ReplayScope inside = activity.childScope.orElseThrow();
         ProcessNode.MultiInstance multiInstance = activity.node.multiInstance().orElseThrow();
-        Object recorded = inside.facts.get(COUNT);
+        Object recorded = inside.facts.getOrDefault(COUNT, 0); // an empty loop records no count
         int done = inside.instancesCompleted;
         if (recorded instanceof Number count && done == count.intValue() && inside.isEmpty()) {
             checkCount(step, inside, multiInstance);
@@ -74,12 +115,11 @@ final class MultiInstanceChecker {
             reportMismatch(step, inside, String.valueOf(done), RecordedValues.format(recorded));
             return;
         }
-        Map<String, Object> facts = new HashMap<>(inside.visibleFacts());
+        Map<String, Object> facts = new HashMap<>();
         facts.put(COUNT, count);
         facts.put("nrOfCompletedInstances", done);
         facts.put("nrOfActiveInstances", multiInstance.sequential() ? 1 : count.intValue() - done);
-        ExpressionResult satisfied =
-                feel.evaluate(completionCondition.get(), EvaluationFacts.of(facts, inside.model.publicFacts()));
+        ExpressionResult satisfied = feel.evaluate(completionCondition.get(), inside.evaluationFacts(facts));
         recordState.allowCancellation(inside);
         if (!satisfied.known()) {
             findings.addUnchecked(step, activity.node.id(), satisfied);

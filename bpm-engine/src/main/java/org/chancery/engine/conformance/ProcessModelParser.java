@@ -171,7 +171,16 @@ public final class ProcessModelParser {
                 kind == Kind.USER || kind == Kind.TASK ? parseAssignment(element) : ProcessNode.Assignment.NONE,
                 kind == Kind.RULE ? parseDecisionCall(element) : ProcessNode.DecisionCall.NONE,
                 attribute(element, "calledElement"),
-                parseBinding(element, kind == Kind.CALL ? "calledElement" : "decisionRef"));
+                parseBinding(element, kind == Kind.CALL ? "calledElement" : "decisionRef"),
+                VariableMapping.parseAll(element),
+                Stream.concat(
+                                Stream.of(element),
+                                Stream.concat(
+                                        element.getChildElements().stream(),
+                                        ModelDom.extensions(element, "executionListener")))
+                        .anyMatch(
+                                part -> !(extension(part, "delegateExpression") + attribute(part, "delegateExpression"))
+                                        .isEmpty()));
     }
 
     private static MultiInstance parseMultiInstance(DomElement loop) {
@@ -181,6 +190,9 @@ public final class ProcessModelParser {
                 extension(loop, "collection").isEmpty()
                         ? child(loop, "loopDataInputRef").map(ModelDom::text).orElse("")
                         : extension(loop, "collection"),
+                child(loop, "inputDataItem")
+                        .map(item -> attribute(item, "name"))
+                        .orElse(extension(loop, "elementVariable")),
                 child(loop, "completionCondition").map(ModelDom::expression),
                 isSet(loop, "asyncBefore") || isSet(loop, "asyncAfter") || isSet(loop, "async"));
     }

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param attachedTo the host activity of a boundary event, or the activity that a compensation handler compensates
  * @param asyncBefore whether it has an asynchronous continuation before it starts
  * @param asyncAfter whether it has one after it ends
+ * @param callsHandler whether it runs Java code, which may set any variable
  */
 public record ProcessNode(
         String id,
@@ -29,7 +30,9 @@ public record ProcessNode(
         Assignment assignment,
         DecisionCall decisionCall,
         String calledElement,
-        Binding binding) {
+        Binding binding,
+        List<VariableMapping> mappings,
+        boolean callsHandler) {
 
     public enum Kind {
         PROCESS,
@@ -88,6 +91,7 @@ public record ProcessNode(
             boolean sequential,
             Optional<ModelExpression> cardinality,
             String collection,
+            String elementVariable,
             Optional<ModelExpression> completionCondition,
             boolean asyncInner) {}
 

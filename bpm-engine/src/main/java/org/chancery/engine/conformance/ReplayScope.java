@@ -3,13 +3,18 @@ package org.chancery.engine.conformance;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.conformance.ProcessNode.Kind;
 
 /** A running process, subprocess or multi-instance body, with its tokens, activity instances and facts. */
 final class ReplayScope {
+
+    /** Stands for the value of a variable that is set but not disclosed. */
+    static final Object WITHHELD = new Object();
 
     /** A token at an element that has not started yet. */
     static final class Token {
@@ -63,6 +68,10 @@ final class ReplayScope {
     final List<PendingFlows> pendingFlows = new ArrayList<>();
 
     final Map<String, Object> facts = new HashMap<>();
+
+    /** In the root scope, the personal fields that an entitled witness knows. */
+    Map<String, Object> fields = Map.of();
+
     /** Cancellations whose events will appear in later records. */
     final List<AwaitedEvent> awaited = new ArrayList<>();
 
@@ -79,6 +88,10 @@ final class ReplayScope {
     /** The instance count according to the model; empty until the count is recorded. */
     Optional<ExpressionResult> expectedInstances = Optional.empty();
 
+    /** The collection of a multi-instance body when it started, if known. */
+    Optional<List<?>> items = Optional.empty();
+
+    final Set<Object> startedIndexes = new HashSet<>();
     int instancesStarted;
     int instancesCompleted;
 
@@ -181,17 +194,52 @@ final class ReplayScope {
         return used;
     }
 
-    /** Returns the facts visible here: this scope's and those of enclosing scopes in the same process. */
-    Map<String, Object> visibleFacts() {
-        Map<String, Object> known = node.is(Kind.PROCESS)
+    /** Returns a copy of this scope's variables and those of enclosing scopes in the same process. */
+    Map<String, Object> variables() {
+        Map<String, Object> all = node.is(Kind.PROCESS)
                 ? new HashMap<>()
-                : parent().map(ReplayScope::visibleFacts).orElseGet(HashMap::new);
-        known.putAll(facts);
-        return known;
+                : parent().map(ReplayScope::variables).orElseGet(HashMap::new);
+        all.putAll(facts);
+        return all;
+    }
+
+    /** Returns the facts of the nearest scope that has the variable, or else of the process. */
+    Map<String, Object> holderOf(String name) {
+        return facts.containsKey(name) || node.is(Kind.PROCESS)
+                ? facts
+                : parent().orElseThrow().holderOf(name);
+    }
+
+    /** Returns a copy of the values that are known here. */
+    Map<String, Object> visibleFacts() {
+        return evaluationFacts().values();
     }
 
     EvaluationFacts evaluationFacts() {
-        return EvaluationFacts.of(visibleFacts(), model.publicFacts());
+        return toEvaluationFacts(variables());
+    }
+
+    /** Returns the facts here, with some values added or replaced. */
+    EvaluationFacts evaluationFacts(Map<String, Object> overrides) {
+        Map<String, Object> all = variables();
+        all.putAll(overrides);
+        return toEvaluationFacts(all);
+    }
+
+    /** A public fact that is not set is null. Any other unknown name may be a personal field. */
+    EvaluationFacts toEvaluationFacts(Map<String, Object> variables) {
+        Map<String, Object> known = new HashMap<>(root().fields);
+        known.keySet().removeAll(model.publicFacts());
+        known.putAll(variables);
+        known.values().removeIf(value -> value == WITHHELD);
+        return new EvaluationFacts(
+                known,
+                name -> !known.containsKey(name)
+                        && (variables.containsKey(name) || !model.publicFacts().contains(name)));
+    }
+
+    private ReplayScope root() {
+        return parent().map(ReplayScope::root).orElse(this);
     }
 
     /** Returns the element's open activity instances. */

@@ -30,6 +30,8 @@ final class ReplayedActivity {
     /** True once a call activity's process has ended. */
     boolean calledProcessEnded;
 
+    private final Map<String, Object> taskVariables = new HashMap<>();
+
     ReplayedActivity(
             String tag, ProcessNode node, ReplayScope scope, boolean multiInstanceBody, String via, Instant since) {
         this.tag = tag;
@@ -38,5 +40,27 @@ final class ReplayedActivity {
         this.multiInstanceBody = multiInstanceBody;
         this.via = via;
         this.since = since;
+    }
+
+    /** Returns its own variables, which for a subprocess are those of its inner scope. */
+    Map<String, Object> locals() {
+        return childScope
+                .filter(inside -> !inside.node.is(ProcessNode.Kind.PROCESS))
+                .map(inside -> inside.facts)
+                .orElse(taskVariables);
+    }
+
+    Map<String, Object> variables() {
+        Map<String, Object> all = scope.variables();
+        all.putAll(locals());
+        return all;
+    }
+
+    Map<String, Object> holderOf(String name) {
+        return locals().containsKey(name) ? locals() : scope.holderOf(name);
+    }
+
+    EvaluationFacts evaluationFacts() {
+        return scope.evaluationFacts(locals());
     }
 }

@@ -21,6 +21,9 @@ final class ReplayedCaseState {
     /** The applicant's key; empty if there is none. */
     String applicant = "";
 
+    /** The personal fields that an entitled witness knows. */
+    final Map<String, Object> fields = new HashMap<>();
+
     boolean ended;
     Optional<Instant> endedAt = Optional.empty();
     /** The start of the retention period. The node that records the end can shift it by at most a minute. */
@@ -81,6 +84,7 @@ final class ReplayedCaseState {
 
     ReplayScope start(ProcessModel model, ModelRef ref, String tag, Optional<ReplayedActivity> caller, Instant at) {
         ReplayScope scope = new ReplayScope(tag, caller, model.process(), false, model, ref, at);
+        scope.fields = fields;
         scopes.put(tag, scope);
         caller.ifPresentOrElse(activity -> activity.childScope = Optional.of(scope), () -> root = Optional.of(scope));
         return scope;

@@ -49,8 +49,8 @@ final class SequenceFlowChecker {
     /** Checks that these are the flows that the model selects. */
     void checkChoice(
             RecordStep step, ReplayScope scope, ProcessNode node, List<String> flows, Map<String, Object> recorded) {
-        Map<String, Object> facts = checkFacts(step, scope, node, recorded);
-        EvaluationFacts view = EvaluationFacts.of(facts, scope.model.publicFacts());
+        checkFacts(step, scope, node, recorded);
+        EvaluationFacts view = scope.evaluationFacts(recorded);
         if (node.is(Kind.PARALLEL)) {
             expect(
                     step,
@@ -77,7 +77,7 @@ final class SequenceFlowChecker {
     private void checkDeferred(RecordCheckState.TakenFlows taken) {
         ReplayScope scope = taken.scope();
         ProcessNode node = taken.from();
-        EvaluationFacts facts = EvaluationFacts.of(mergeFacts(scope, taken.facts()), scope.model.publicFacts());
+        EvaluationFacts facts = scope.evaluationFacts(taken.facts());
         Map<Boolean, List<String>> open = node.asyncAfter() && !node.is(Kind.EXCLUSIVE)
                 ? node.outgoing().stream()
                         .filter(flow -> !taken.flows().contains(flow.id()))
@@ -108,15 +108,8 @@ final class SequenceFlowChecker {
                                 .orElseGet(() -> ExpressionResult.of(true));
     }
 
-    private static Map<String, Object> mergeFacts(ReplayScope scope, Map<String, Object> recorded) {
-        Map<String, Object> known = scope.visibleFacts();
-        known.putAll(recorded);
-        return known;
-    }
-
-    /** Checks the facts recorded with the flows against their earlier values and returns the merged facts. */
-    private Map<String, Object> checkFacts(
-            RecordStep step, ReplayScope scope, ProcessNode node, Map<String, Object> recorded) {
+    /** Checks the facts recorded with the flows against their earlier values. */
+    private void checkFacts(RecordStep step, ReplayScope scope, ProcessNode node, Map<String, Object> recorded) {
         Map<String, Object> known = scope.visibleFacts();
         recorded.forEach((name, value) -> {
             boolean setInThisRecord = !node.isGateway() && recordState.wasAssigned(name, value);
@@ -137,8 +130,6 @@ final class SequenceFlowChecker {
                                 RecordedValues.format(value)));
             }
         });
-        known.putAll(recorded);
-        return known;
     }
 
     /** Expects the first flow in model order whose condition is true, or else the default flow (13.3.2). */

@@ -3,7 +3,9 @@ package org.chancery.engine.conformance;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The persisted summary of a case: its conformance result and the indexes of its entries, so that it can be replayed
@@ -35,7 +37,10 @@ record StoredCaseSummary(
     }
 
     CaseConformance toResult(String caseName, List<CheckerFinding> all) {
-        return new CaseConformance(caseName, model, leaves[0], lastLeaf(), steps, ended, all);
+        Map<Boolean, List<CheckerFinding>> isPremise = all.stream()
+                .collect(Collectors.partitioningBy(finding -> finding.kind() == CheckerFinding.Kind.PREMISE));
+        return new CaseConformance(
+                caseName, model, leaves[0], lastLeaf(), steps, ended, isPremise.get(false), isPremise.get(true));
     }
 
     byte[] encode() {

@@ -91,7 +91,9 @@ public final class ExpressionScope {
     }
 
     private Optional<PersonalValue> findField(String name) {
-        return execution().flatMap(at -> PersonalValue.Store.current().flatMap(store -> store.findField(at, name)));
+        return execution()
+                .filter(at -> !isPublic(name))
+                .flatMap(at -> PersonalValue.Store.current().flatMap(store -> store.findField(at, name)));
     }
 
     private Optional<ExecutionEntity> execution() {
@@ -130,15 +132,18 @@ public final class ExpressionScope {
      */
     public Object toVariable(String name, Object result, String modelText) {
         Object value = protect(result, modelText);
-        if (value instanceof PersonalValue personal
-                && execution()
-                        .filter(at -> PublicFacts.of(at.getProcessDefinition()).contains(name))
-                        .isPresent()) {
+        if (value instanceof PersonalValue personal && isPublic(name)) {
             if (!personal.isClass()) {
                 requireNothingPersonal(name);
             }
             return result;
         }
         return value;
+    }
+
+    private boolean isPublic(String name) {
+        return execution()
+                .filter(at -> PublicFacts.of(at.getProcessDefinition()).contains(name))
+                .isPresent();
     }
 }

@@ -3,13 +3,16 @@ package org.chancery.engine.gate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.value.CaseValueCodec;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.engine.value.StoredVariable;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
+import org.operaton.bpm.engine.impl.bpmn.behavior.MultiInstanceActivityBehavior;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.history.event.HistoricActivityInstanceEventEntity;
 import org.operaton.bpm.engine.impl.history.event.HistoricDecisionEvaluationEvent;
@@ -32,6 +35,9 @@ import org.operaton.bpm.engine.task.IdentityLinkType;
 final class HistoryAnnotator implements HistoryEventHandler {
 
     private static final String INSTANCES = "nrOfInstances";
+    private static final String LOOP_COUNTER = "loopCounter";
+    private static final Set<String> LOOP_VARIABLES =
+            Set.of(LOOP_COUNTER, "nrOfActiveInstances", "nrOfCompletedInstances");
 
     private final ModelHashCache models;
 
@@ -83,7 +89,8 @@ final class HistoryAnnotator implements HistoryEventHandler {
                     .atElement(event.getActivityId())
                     .withInstance(event.getActivityInstanceId())
                     .withScope(event.getParentActivityInstanceId())
-                    .with("form", form));
+                    .with("form", form)
+                    .with("index", start ? loopIndex(event) : null));
         } else if (event.isEventOfType(HistoryEventTypes.ACTIVITY_INSTANCE_MIGRATE)) {
             transaction.annotate(newTransition("moved", event, now())
                     .atElement(event.getActivityId())
@@ -132,12 +139,28 @@ final class HistoryAnnotator implements HistoryEventHandler {
         if (!changed || event.getProcessDefinitionId() == null) {
             return;
         }
-        BusinessTransition change =
-                newTransition("variable", event, now()).withInstance(event.getScopeActivityInstanceId());
+        ExecutionEntity holder = findExecution(event.getExecutionId());
+        GateTransaction.Mapping mapping = transaction.mappings().remove(event.getVariableName());
+        if (mapping == null && isDerived(holder, event)) {
+            return;
+        }
+        BusinessTransition change = newTransition("variable", event, now());
+        if (mapping == null) {
+            change.withInstance(isTask(holder) ? holder.getActivityInstanceId() : event.getScopeActivityInstanceId());
+        } else {
+            change.with("mapping", mapping.kind())
+                    .withScope(mapping.calledProcess())
+                    .atElement(mapping.kind().equals("input") ? holder.getActivityId() : null);
+        }
         BusinessTransition target = transaction
                 .lastTransition()
                 .filter(last -> last.type().equals("variable"))
                 .filter(last -> last.instance().equals(change.instance()) && last.isSimultaneousWith(change))
+                .filter(last -> last.root().equals(change.root())
+                        && last.element().equals(change.element())
+                        && last.scope().equals(change.scope()))
+                .filter(last -> Objects.equals(
+                        last.members().get("mapping"), change.members().get("mapping")))
                 .filter(last -> !last.setsVariable(event.getVariableName()))
                 .orElse(change);
         if (target == change) {
@@ -153,6 +176,36 @@ final class HistoryAnnotator implements HistoryEventHandler {
         } else {
             target.withCommitment(event.getVariableName(), stored.toString());
         }
+    }
+
+    private static ExecutionEntity findExecution(String id) {
+        return Context.getCommandContext().getExecutionManager().findExecutionById(id);
+    }
+
+    /** Returns the position of an instance of a multi-instance activity; {@code null} for any other activity. */
+    private static Object loopIndex(HistoricActivityInstanceEventEntity event) {
+        ExecutionEntity execution = findExecution(event.getExecutionId());
+        return execution.getActivity() != null && execution.getActivity().isMultiInstance()
+                ? execution.getVariable(LOOP_COUNTER)
+                : null;
+    }
+
+    /** Returns whether the variable follows from other transitions: a loop variable, or a copy kept for compensation. */
+    private static boolean isDerived(ExecutionEntity holder, HistoricVariableUpdateEventEntity event) {
+        return LOOP_VARIABLES.contains(event.getVariableName())
+                || holder.isEventScope()
+                || holder.getActivity() != null
+                        && holder.getActivity().getActivityBehavior() instanceof MultiInstanceActivityBehavior loop
+                        && event.getVariableName().equals(loop.getCollectionElementVariable());
+    }
+
+    /** Operaton attributes a task's local variables to the enclosing scope. */
+    private static boolean isTask(ExecutionEntity holder) {
+        return holder.isScope()
+                && !holder.isProcessInstanceExecution()
+                && holder.getActivityInstanceId() != null
+                && holder.getActivity() != null
+                && holder.getActivity().isScope();
     }
 
     /** The instance count of a multi-instance activity is public: it is control flow, not case data. */

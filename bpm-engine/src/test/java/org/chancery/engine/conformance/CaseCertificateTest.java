@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class CaseCertificateTest {
 
     private static CaseConformance conformance(Optional<Instant> ended, List<CheckerFinding> findings) {
-        return new CaseConformance("case", Optional.of(new ModelRef("est", 3, "hash")), 5, 9, 21, ended, findings);
+        return new CaseConformance(
+                "case", Optional.of(new ModelRef("est", 3, "hash")), 5, 9, 21, ended, findings, List.of());
     }
 
     private static String statement(List<CheckerFinding> findings) {

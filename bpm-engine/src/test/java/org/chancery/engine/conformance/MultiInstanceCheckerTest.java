@@ -77,7 +77,7 @@ class MultiInstanceCheckerTest {
         assertThat(check("camunda:collection='officers'", Map.of()))
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.kind()).isEqualTo(CheckerFinding.Kind.NOT_JUDGED);
+                    assertThat(finding.kind()).isEqualTo(CheckerFinding.Kind.PREMISE);
                     assertThat(finding.details()).containsEntry("facts", "officers");
                 });
     }

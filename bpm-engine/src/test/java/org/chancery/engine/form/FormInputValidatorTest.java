@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.FieldValidator;
+import org.chancery.engine.value.CaseValues;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +42,7 @@ class FormInputValidatorTest {
               {"type":"number","key":"staff","decimalDigits":0},
               {"type":"number","key":"percent","decimalDigits":2},
               {"type":"datetime","subtype":"datetime","key":"at"},
+              {"type":"datetime","subtype":"time","key":"from"},
               {"type":"taglist","key":"tags"},
               {"type":"checkbox","key":"agreed"},
               {"type":"select","key":"kind","values":[{"label":"A","value":"a"},{"label":"B","value":"b"}]},
@@ -69,13 +73,13 @@ class FormInputValidatorTest {
                 .containsExactly(
                         entry("company", "天山乳业"),
                         entry("citizen", "12"),
-                        entry("capital", 12.5d),
-                        entry("staff", 2L),
-                        entry("percent", 33.5d),
+                        entry("capital", new BigDecimal("12.5")),
+                        entry("staff", BigDecimal.TWO),
+                        entry("percent", new BigDecimal("33.5")),
                         entry("agreed", true),
                         entry("kind", "b"),
-                        entry("opens", "2026-11-23"),
-                        entry("holders", "[{\"id\":\"1234\"}]"));
+                        entry("opens", LocalDate.of(2026, 11, 23)),
+                        entry("holders", List.of(Map.of("id", "1234"))));
     }
 
     @Test
@@ -120,7 +124,7 @@ class FormInputValidatorTest {
         FormSchema form = FormSchema.parse(FORM.replaceFirst("\"required\":true,\"minLength\"", "\"minLength\""));
         FormInputValidator checking = new FormInputValidator(Map.of("even", upper));
         assertThat(checking.validate(form, Map.of("citizen", " ab", "holders", List.of(Map.of("id", "aB ")))))
-                .containsExactly(entry("citizen", "AB"), entry("holders", "[{\"id\":\"AB\"}]"));
+                .containsExactly(entry("citizen", "AB"), entry("holders", List.of(Map.of("id", "AB"))));
     }
 
     @Test
@@ -169,7 +173,8 @@ class FormInputValidatorTest {
         Map<String, Object> entered = Map.of("list", Collections.nCopies(50, Map.of("a", "x".repeat(100))));
         FormSchema encrypted = FormSchema.parse(list.formatted("personal"));
         FormSchema clear = FormSchema.parse(list.formatted("public"));
-        assertThat(input.validate(encrypted, entered).get("list").toString()).hasSize(5_451);
+        assertThat(CaseValues.toText(input.validate(encrypted, entered).get("list")))
+                .hasSize(5_451);
         assertThat(problems(clear, entered))
                 .containsExactly(new Problem("list", "field.list-too-long", Map.of("max", 4_000, "length", 5_451)));
     }
@@ -211,7 +216,7 @@ class FormInputValidatorTest {
     void onlyPersonalFieldsAreReportedAsCleared() throws Exception {
         FormSchema each = FormSchema.parse(personsForm("\"subject\":\"each\"", ""));
         assertThat(input.validate(each, Map.of("holders", List.of(), "plans", "")))
-                .containsOnly(entry("holders", "[]"), entry("plans", FormInputValidator.CLEARED));
+                .containsOnly(entry("holders", List.of()), entry("plans", FormInputValidator.CLEARED));
         assertThat(input.validate(each, Map.of("holders", ""))).isEmpty();
         assertThat(input.validate(each, Map.of())).isEmpty();
         assertThat(input.validate(FormSchema.parse(personsForm("", "")), Map.of("holders", List.of())))
