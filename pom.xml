@@ -55,6 +55,7 @@
     <json-schema.version>3.0.6</json-schema.version>
     <jena.version>6.0.0</jena.version>
     <jts.version>1.20.0</jts.version>
+    <kie.version>10.2.0</kie.version>
     <re2j.version>1.8</re2j.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <springdoc.version>3.1.0</springdoc.version>

@@ -1,5 +1,6 @@
 package org.chancery.engine.gate;
 
+import org.kie.dmn.feel.FEEL;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.chancery.engine.EngineException;
@@ -8,6 +9,9 @@ import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 
 /** Limits how much of a resource a model may use within one engine command (I10). Thread-safe. */
 public final class CommandBudget {
+
+    /** For all FEEL of a command, since a model can evaluate any number of expressions and decisions. */
+    public static final CommandBudget FEEL = new CommandBudget(50_000_000);
 
     private final long limit;
     private final ThreadLocal<Map<CommandContext, Long>> spent = ThreadLocal.withInitial(WeakHashMap::new);
