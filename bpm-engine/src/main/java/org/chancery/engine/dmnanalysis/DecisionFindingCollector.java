@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.expression.DmnDom;
 import org.w3c.dom.Element;
 
 /** Collects the findings for one decision. Every finding has the {@code decision} detail. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.chancery.engine.expression.DmnDom;
 import org.w3c.dom.Element;
 
 /** Checks that the requirements of a file's decisions (DMN 1.3 §6.3.13) are in the same file and have no cycles. */

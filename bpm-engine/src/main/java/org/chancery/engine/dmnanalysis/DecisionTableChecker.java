@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelCheckService.Result;
+import org.chancery.engine.expression.DmnDom;
 import org.w3c.dom.Element;
 
 /**

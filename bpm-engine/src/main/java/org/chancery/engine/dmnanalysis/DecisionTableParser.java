@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.expression.DmnDom;
 import org.w3c.dom.Element;
 
 /** Parses a decision table and reports cells that are invalid FEEL or do not match their column (DMN 1.3 §8.3). */

@@ -2,6 +2,7 @@ package org.chancery.engine.dmnanalysis;
 
 import java.util.Locale;
 import java.util.Optional;
+import org.chancery.engine.expression.DmnDom;
 import org.w3c.dom.Element;
 
 /**

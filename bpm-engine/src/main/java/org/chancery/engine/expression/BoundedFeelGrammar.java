@@ -1,7 +1,5 @@
 package org.chancery.engine.expression;
 
-import org.antlr.v4.runtime.ParserRuleContext;
-import org.antlr.v4.runtime.TokenStream;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +10,9 @@ import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;
 import org.antlr.v4.runtime.Lexer;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.TokenStream;
 import org.antlr.v4.runtime.atn.ATNConfig;
 import org.antlr.v4.runtime.atn.ATNConfigSet;
 import org.antlr.v4.runtime.atn.ParserATNSimulator;
@@ -23,6 +23,7 @@ import org.kie.dmn.feel.parser.feel11.FEEL_1_1Lexer;
 import org.kie.dmn.feel.parser.feel11.FEEL_1_1Parser;
 import org.kie.dmn.feel.parser.feel11.ParserHelper;
 import org.kie.dmn.feel.util.StringEvalHelper;
+
 /**
  * The library's grammar for one text, with limits on look-ahead and depth. It counts steps instead of time, so every
  * node gets the same result. It also accepts Camunda's names in backticks.
@@ -33,17 +34,22 @@ final class BoundedFeelGrammar extends FEEL_1_1Parser {
     private static final int STEPS_PER_TOKEN = 20;
     private static final int MAX_RULE_DEPTH = 600;
     private static final int MAX_NAME_TOKENS = 20;
-private static final int LEAVE_LOOP = 2;
-private static final int MAX_BRACKETS = 30;
-private static final int MAX_TOKENS = 1_000;
-private static final int MAX_NAME_LENGTH = 200;
+    private static final int LEAVE_LOOP = 2;
+    private static final int MAX_BRACKETS = 30;
+    private static final int MAX_TOKENS = 1_000;
+    private static final int MAX_NAME_LENGTH = 200;
 
     /** The prediction cache grows with every new shape of expression, so it is replaced after this much work. */
     private static final long MAX_CACHED_STEPS = 5_000_000;
 
     private record PredictionCache(DFA[] decisions, PredictionContextCache contexts, AtomicLong steps) {
         PredictionCache() {
-            this(IntStream.range(0, _ATN.getNumberOfDecisions()).mapToObj(i -> new DFA(_ATN.getDecisionState(i), i)).toArray(DFA[]::new), new PredictionContextCache(), new AtomicLong());
+            this(
+                    IntStream.range(0, _ATN.getNumberOfDecisions())
+                            .mapToObj(i -> new DFA(_ATN.getDecisionState(i), i))
+                            .toArray(DFA[]::new),
+                    new PredictionContextCache(),
+                    new AtomicLong());
         }
     }
 
@@ -64,14 +70,23 @@ private static final int MAX_NAME_LENGTH = 200;
                 super.consume();
             }
         });
-        PredictionCache cache = CACHE.updateAndGet(old -> old.steps().get() > MAX_CACHED_STEPS ? new PredictionCache() : old);
+        PredictionCache cache =
+                CACHE.updateAndGet(old -> old.steps().get() > MAX_CACHED_STEPS ? new PredictionCache() : old);
         setInterpreter(new ParserATNSimulator(this, _ATN, cache.decisions(), cache.contexts()) {
             @Override
-public int adaptivePredict(TokenStream input, int decision, ParserRuleContext context) {
-    return isOperandOfIn(context) ? LEAVE_LOOP : super.adaptivePredict(input, decision, context);
-}
+            public int adaptivePredict(TokenStream input, int decision, ParserRuleContext context) {
+                return isOperandOfIn(context) ? LEAVE_LOOP : super.adaptivePredict(input, decision, context);
+            }
 
-@Override protected void closure_(ATNConfig config, ATNConfigSet configs, Set<ATNConfig> busy, boolean predicates, boolean uncached, int depth, boolean atEnd) {
+            @Override
+            protected void closure_(
+                    ATNConfig config,
+                    ATNConfigSet configs,
+                    Set<ATNConfig> busy,
+                    boolean predicates,
+                    boolean uncached,
+                    int depth,
+                    boolean atEnd) {
                 if (uncached) {
                     spend(1);
                 } else {
@@ -90,36 +105,40 @@ public int adaptivePredict(TokenStream input, int decision, ParserRuleContext co
     }
 
     /** The grammar would read {@code x in list and y} as {@code x in (list and y)}. */
-private static boolean isOperandOfIn(ParserRuleContext context) {
-    ParserRuleContext outer = context;
-    while (outer instanceof ComparisonExpressionContext || outer instanceof ConditionalAndExpressionContext || outer instanceof ConditionalOrExpressionContext) {
-        outer = outer.getParent();
+    private static boolean isOperandOfIn(ParserRuleContext context) {
+        ParserRuleContext outer = context;
+        while (outer instanceof ComparisonExpressionContext
+                || outer instanceof ConditionalAndExpressionContext
+                || outer instanceof ConditionalOrExpressionContext) {
+            outer = outer.getParent();
+        }
+        return outer != context && outer.getParent().getParent() instanceof RelExpressionValueContext;
     }
-    return outer != context && outer.getParent().getParent() instanceof RelExpressionValueContext;
-}
 
-private void spend(int work) {
+    private void spend(int work) {
         steps += work;
         EvaluationBudget.require(steps <= MAX_STEPS);
     }
 
     @Override
     public Token consume() {
-        EvaluationBudget.require(getContext().depth() <= MAX_RULE_DEPTH );
+        EvaluationBudget.require(getContext().depth() <= MAX_RULE_DEPTH);
         return super.consume();
     }
 
     private static Lexer lexer(String text) {
         return new FEEL_1_1Lexer(CharStreams.fromString(text)) {
-            private int open; private int tokens;
+            private int open;
+            private int tokens;
 
-@Override public Token emit() {
-open = switch (getType()) {
- case LPAREN, LBRACK, LBRACE -> open + 1;
- case RPAREN, RBRACK, RBRACE -> Math.max(0, open - 1);
- default -> open;
-};
-EvaluationBudget.require(open <= MAX_BRACKETS && ++tokens <= MAX_TOKENS);
+            @Override
+            public Token emit() {
+                open = switch (getType()) {
+                    case LPAREN, LBRACK, LBRACE -> open + 1;
+                    case RPAREN, RBRACK, RBRACE -> Math.max(0, open - 1);
+                    default -> open;
+                };
+                EvaluationBudget.require(open <= MAX_BRACKETS && ++tokens <= MAX_TOKENS);
                 if (getText().equals("`")) {
                     do {
                         _input.consume(); // fails at the end of the text
@@ -151,8 +170,13 @@ EvaluationBudget.require(open <= MAX_BRACKETS && ++tokens <= MAX_TOKENS);
         public void startVariable(Token first) {
             lastToken = first.getTokenIndex();
             property = lastToken > 0 && _input.LA(-2) == DOT;
-            for (int i = 1; i < MAX_NAME_TOKENS && _input.LA(i) != EOF && _input.LT(i).getStopIndex() - first.getStartIndex() < MAX_NAME_LENGTH; i++) {
-                if (isKnown.test(normalize(first.getInputStream().getText(Interval.of(first.getStartIndex(), _input.LT(i).getStopIndex()))))) {
+            for (int i = 1;
+                    i < MAX_NAME_TOKENS
+                            && _input.LA(i) != EOF
+                            && _input.LT(i).getStopIndex() - first.getStartIndex() < MAX_NAME_LENGTH;
+                    i++) {
+                if (isKnown.test(normalize(first.getInputStream()
+                        .getText(Interval.of(first.getStartIndex(), _input.LT(i).getStopIndex()))))) {
                     lastToken = _input.LT(i).getTokenIndex();
                 }
             }

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.kie.dmn.feel.lang.EvaluationContext;
 import org.kie.dmn.feel.lang.ast.ASTNode;
 import org.kie.dmn.feel.lang.ast.BaseNode;
+
 /** A step of a DMN file that the library's syntax tree has no node for. */
 final class BoxedNode extends BaseNode {
 
@@ -18,7 +19,8 @@ final class BoxedNode extends BaseNode {
      * @param boundNames the names that the logic defines for its children
      * @param children all nodes that the logic evaluates
      */
-    BoxedNode(String source, Collection<String> boundNames, List<BaseNode> children, Function<FeelScope, Object> logic) {
+    BoxedNode(
+            String source, Collection<String> boundNames, List<BaseNode> children, Function<FeelScope, Object> logic) {
         this.boundNames = boundNames;
         this.children = children;
         this.logic = logic;

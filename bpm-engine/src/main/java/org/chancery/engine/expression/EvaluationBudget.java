@@ -15,6 +15,7 @@ import org.kie.dmn.feel.runtime.Range;
 import org.kie.dmn.feel.runtime.custom.ZoneTime;
 import org.kie.dmn.feel.util.BuiltInTypeUtils;
 import org.kie.dmn.feel.util.NumberEvalHelper;
+
 /**
  * The time, memory and stack that one evaluation may use (I10). Work is counted in units of about one character, so
  * the outcome does not depend on the machine. Every intermediate value is charged in full. Not thread-safe.
@@ -90,7 +91,8 @@ final class EvaluationBudget {
                 spend(digits * digits / ITEM_UNITS);
                 yield nesting == 0 ? number : FeelValues.canonical(number); // the library compares items with equals()
             }
-            case List<?> list -> list.stream().map(item -> admit(item, nesting + 1)).toList();
+            case List<?> list ->
+                list.stream().map(item -> admit(item, nesting + 1)).toList();
             case Map<?, ?> context -> {
                 Map<String, Object> entries = new LinkedHashMap<>();
                 context.forEach((key, entry) -> {

@@ -1,8 +1,12 @@
 package org.chancery.engine.expression;
 
+import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.chancery.engine.value.CaseValues;
+
 /**
  * What an evaluation needs from its caller.
  *
@@ -11,6 +15,17 @@ import java.util.function.LongConsumer;
  * @param meter receives the units that each evaluation has spent, even if it fails
  */
 public record FeelEnvironment(Function<String, Object> variables, ZoneId zone, LongConsumer meter) {
+
+    /** Returns an environment in which these values hide the variables of the same names. */
+    public FeelEnvironment with(Map<String, Object> values) {
+        return new FeelEnvironment(
+                name -> values.containsKey(name) ? values.get(name) : variables.apply(name), zone, meter);
+    }
+
+    /** Returns the environment of a decision that is recorded at this time. */
+    public FeelEnvironment at(Instant time) {
+        return with(Map.of(DmnDecision.TIME, CaseValues.asVariable(time, zone)));
+    }
 
     <T> T run(Function<FeelScope, T> evaluation) {
         meter.accept(0); // an exhausted meter refuses before any work is done

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.chancery.engine.EngineException;
 import org.kie.dmn.feel.lang.ast.BaseNode;
+
 /**
  * A parsed FEEL expression (DMN 1.5 chapter 10). Immutable and thread-safe. Every failure is an
  * {@link EngineException.NotPermitted} with one of the codes below, which quotes the model but never a value.
@@ -35,7 +36,7 @@ public final class FeelExpression {
         if (CACHE.size() > MAX_CACHED) {
             CACHE.clear();
         }
-        return CACHE.computeIfAbsent(text, source -> new FeelParser(Set.of(), Map.of()).parseExpression(source));
+        return CACHE.computeIfAbsent(text, source -> new FeelParser(Set.of(), name -> null).parseExpression(source));
     }
 
     /** Returns the library's syntax tree, for analysis only: evaluating it would bypass all limits. */
@@ -65,7 +66,8 @@ public final class FeelExpression {
      * @return a case value
      */
     public Object evaluate(Function<String, Object> variables, ZoneId zone, LongConsumer meter) {
-        return new FeelEnvironment(variables, zone, meter).run(scope -> FeelValues.export(executable.evaluate(scope), syntax.getText()));
+        return new FeelEnvironment(variables, zone, meter)
+                .run(scope -> FeelValues.export(executable.evaluate(scope), syntax.getText()));
     }
 
     static EngineException failure(String code, String part) {

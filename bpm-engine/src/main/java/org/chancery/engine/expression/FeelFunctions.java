@@ -1,5 +1,8 @@
 package org.chancery.engine.expression;
 
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -23,9 +26,6 @@ import org.kie.dmn.feel.lang.impl.NamedParameter;
 import org.kie.dmn.feel.runtime.FEELFunction;
 import org.kie.dmn.feel.runtime.functions.BuiltInFunctions;
 import org.kie.dmn.feel.util.TypeUtil;
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 
 /**
  * The functions that models may call: the library's, with limits on work that outgrows the arguments; patterns on RE2;
@@ -63,12 +63,16 @@ record FeelFunctions(FeelScope scope) {
             Map.entry("get or else", List.of("value", "default")),
             Map.entry("last day of month", List.of("date")));
 
-    static final Set<String> NAMES = Stream.of(LIBRARY, ALIASES, PARAMETERS).flatMap(functions -> functions.keySet().stream()).collect(Collectors.toUnmodifiableSet());
+    static final Set<String> NAMES = Stream.of(LIBRARY, ALIASES, PARAMETERS)
+            .flatMap(functions -> functions.keySet().stream())
+            .collect(Collectors.toUnmodifiableSet());
 
-    private static final String ENDPOINT = " *(-?[0-9.]{0,40}|@?%1$s|(date|time|date and time|duration)\\(%1$s\\)) *".formatted("\"[\\w:+ -]{0,40}\"");
+    private static final String ENDPOINT =
+            " *(-?[0-9.]{0,40}|@?%1$s|(date|time|date and time|duration)\\(%1$s\\)) *".formatted("\"[\\w:+ -]{0,40}\"");
 
     /** The library would evaluate any other text as FEEL, without limits. */
-    private static final Pattern RANGE = Pattern.compile(" *[\\[\\](]" + ENDPOINT + "\\.\\." + ENDPOINT + "[\\[\\])] *");
+    private static final Pattern RANGE =
+            Pattern.compile(" *[\\[\\](]" + ENDPOINT + "\\.\\." + ENDPOINT + "[\\[\\])] *");
 
     private static final int COMPILE_UNITS = 1_000;
     private static final int STEPS_PER_UNIT = 5;
@@ -76,9 +80,12 @@ record FeelFunctions(FeelScope scope) {
     /** @return empty if the pattern is invalid or too complex */
     static Optional<Pattern> compile(String pattern, String flags) {
         String modes = flags.replaceAll("[^smi]", "");
-        String text = flags.contains("q") ? Pattern.quote(pattern) : flags.contains("x") ? pattern.replaceAll("\\s", "") : pattern;
+        String text = flags.contains("q")
+                ? Pattern.quote(pattern)
+                : flags.contains("x") ? pattern.replaceAll("\\s", "") : pattern;
         try {
-            return LinearRegexCompiler.compile(modes.isEmpty() ? text : "(?" + modes + ")" + text, LinearRegexCompiler.MODEL_PROGRAM_SIZE);
+            return LinearRegexCompiler.compile(
+                    modes.isEmpty() ? text : "(?" + modes + ")" + text, LinearRegexCompiler.MODEL_PROGRAM_SIZE);
         } catch (PatternSyntaxException invalid) {
             return Optional.empty();
         }
@@ -107,10 +114,13 @@ record FeelFunctions(FeelScope scope) {
         List<Object> values = new ArrayList<>();
         for (Object argument : arguments) {
             // The library would allocate a list of that size for a parameter such as n999999999.
-            FeelValues.requireType(!(argument instanceof NamedParameter named && named.getName().matches(".*\\d\\d")));
+            FeelValues.requireType(!(argument instanceof NamedParameter named
+                    && named.getName().matches(".*\\d\\d")));
             values.add(argument instanceof NamedParameter named ? named.getValue() : argument);
         }
-        if (name.equals("date and time") && values.size() == 1 && (values.getFirst() instanceof ZonedDateTime || values.getFirst() instanceof LocalDateTime)) {
+        if (name.equals("date and time")
+                && values.size() == 1
+                && (values.getFirst() instanceof ZonedDateTime || values.getFirst() instanceof LocalDateTime)) {
             return values.getFirst(); // Camunda's models convert date fields, which are strings there
         }
         limit(name, flatten(values).toList());
@@ -128,7 +138,8 @@ record FeelFunctions(FeelScope scope) {
         LongStream lengths = values.stream().mapToLong(value -> value.toString().length() + 1);
         long units = switch (name) {
             case "exp" -> {
-                EvaluationBudget.require(numbers.allMatch(number -> number.abs().doubleValue() <= EvaluationBudget.MAX_DIGITS));
+                EvaluationBudget.require(
+                        numbers.allMatch(number -> number.abs().doubleValue() <= EvaluationBudget.MAX_DIGITS));
                 yield SERIES_UNITS;
             }
             case "range" -> {
@@ -136,12 +147,15 @@ record FeelFunctions(FeelScope scope) {
                 yield SERIES_UNITS;
             }
             // These also fail for strings, which the library would read as numbers of any size.
-            case "log", "sqrt", "stddev" -> SERIES_UNITS + numbers.mapToLong(BigDecimal::precision).sum();
-            case "mean", "median", "mode" -> numbers.mapToLong(BigDecimal::precision).sum();
+            case "log", "sqrt", "stddev" ->
+                SERIES_UNITS + numbers.mapToLong(BigDecimal::precision).sum();
+            case "mean", "median", "mode" ->
+                numbers.mapToLong(BigDecimal::precision).sum();
             case "product", "number" -> (long) StrictMath.pow(lengths.sum(), 2) / EvaluationBudget.ITEM_UNITS;
             case "string join" -> values.size() * lengths.max().orElse(0);
             case "distinct values", "union" -> values.size() * lengths.sum() / STEPS_PER_UNIT;
-            case "contains", "substring before", "substring after" -> lengths.limit(2).reduce(1, Math::multiplyExact) / STEPS_PER_UNIT;
+            case "contains", "substring before", "substring after" ->
+                lengths.limit(2).reduce(1, Math::multiplyExact) / STEPS_PER_UNIT;
             default -> 0;
         };
         scope.budget.spend(units);
@@ -155,14 +169,20 @@ record FeelFunctions(FeelScope scope) {
         return switch (name) {
             case "is defined" -> true;
             case "get or else" -> value;
-            case "string" -> value instanceof BigDecimal number ? number.toPlainString() : TypeUtil.formatValue(value, false);
+            case "string" ->
+                value instanceof BigDecimal number ? number.toPlainString() : TypeUtil.formatValue(value, false);
             case "upper case" -> text(value).toUpperCase(Locale.ROOT);
             case "lower case" -> text(value).toLowerCase(Locale.ROOT);
             case "trim" -> text(value).strip();
             case "is blank" -> text(value).isBlank();
             case "is empty" -> ((List<?>) value).isEmpty();
             case "last day of month" -> LocalDate.from((Temporal) value).with(TemporalAdjusters.lastDayOfMonth());
-            default -> arguments.get(1) == null ? null : applyRegex(name, arguments.stream().map(FeelFunctions::text).toList());
+            default ->
+                arguments.get(1) == null
+                        ? null
+                        : applyRegex(
+                                name,
+                                arguments.stream().map(FeelFunctions::text).toList());
         };
     }
 
@@ -173,9 +193,11 @@ record FeelFunctions(FeelScope scope) {
     private Object applyRegex(String name, List<String> arguments) {
         EvaluationBudget budget = scope.budget;
         String text = arguments.getFirst();
-        String flags = arguments.size() > (name.equals("replace") ? 3 : 2) ? Objects.toString(arguments.getLast(), "") : "";
+        String flags =
+                arguments.size() > (name.equals("replace") ? 3 : 2) ? Objects.toString(arguments.getLast(), "") : "";
         FeelValues.requireType(flags.matches("[smixq]*"));
-        Pattern pattern = compile(arguments.get(1), flags).orElseThrow(() -> FeelExpression.failure(FeelExpression.FORBIDDEN, name + "()"));
+        Pattern pattern = compile(arguments.get(1), flags)
+                .orElseThrow(() -> FeelExpression.failure(FeelExpression.FORBIDDEN, name + "()"));
         budget.spend(COMPILE_UNITS + pattern.programSize());
         Matcher matcher = pattern.matcher(text);
         IntPredicate findAfter = end -> { // each search may read all the remaining text

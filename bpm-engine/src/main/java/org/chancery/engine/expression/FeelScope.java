@@ -14,13 +14,15 @@ import org.kie.dmn.feel.lang.FEELDialect;
 import org.kie.dmn.feel.lang.impl.EvaluationContextImpl;
 import org.kie.dmn.feel.lang.impl.SilentWrappingEvaluationContextImpl;
 import org.kie.dmn.feel.runtime.FEELFunction;
+
 /** The names visible at one point of an evaluation. Unlike the library's context, it never uses reflection. */
 final class FeelScope extends SilentWrappingEvaluationContextImpl {
 
     private static final int FRAMES_PER_UNIT = 4;
 
-/** Answers the library's questions about its configuration, and holds no values. */
-private static final EvaluationContext DEFAULTS = new EvaluationContextImpl((ClassLoader) null, null, FEELDialect.FEEL, DMNVersion.V1_5);
+    /** Answers the library's questions about its configuration, and holds no values. */
+    private static final EvaluationContext DEFAULTS =
+            new EvaluationContextImpl((ClassLoader) null, null, FEELDialect.FEEL, DMNVersion.V1_5);
 
     private static final class Frame {
         final Frame parent;
@@ -39,14 +41,16 @@ private static final EvaluationContext DEFAULTS = new EvaluationContextImpl((Cla
     private boolean errorReported;
 
     FeelScope(FeelEnvironment environment) {
-        super(DEFAULTS); this.environment = environment;
+        super(DEFAULTS);
+        this.environment = environment;
         budget = new EvaluationBudget();
         variables = new HashMap<>();
         frame = new Frame(null);
     }
 
     private FeelScope(FeelScope original) {
-        super(DEFAULTS); environment = original.environment;
+        super(DEFAULTS);
+        environment = original.environment;
         budget = original.budget;
         variables = original.variables;
         frame = original.frame;
@@ -85,9 +89,12 @@ private static final EvaluationContext DEFAULTS = new EvaluationContextImpl((Cla
             return owner.values.get(name);
         }
         try {
-            Object value = variables.computeIfAbsent(name, environment.variables().andThen(Optional::ofNullable)).orElse(null);
+            Object value = variables
+                    .computeIfAbsent(name, environment.variables().andThen(Optional::ofNullable))
+                    .orElse(null);
             return value instanceof OffsetDateTime moment && moment.getOffset().equals(ZoneOffset.UTC)
-                    ? moment.atZoneSameInstant(zone().normalized()) : value;
+                    ? moment.atZoneSameInstant(zone()).toOffsetDateTime()
+                    : value;
         } catch (RuntimeException e) {
             throw budget.fail(e);
         }
@@ -107,7 +114,9 @@ private static final EvaluationContext DEFAULTS = new EvaluationContextImpl((Cla
     @Override
     public Object getValue(String name) {
         Frame owner = findOwner(name);
-        return owner != null && owner.values.get(name) instanceof FEELFunction local ? local : FeelFunctions.LIBRARY.get(name);
+        return owner != null && owner.values.get(name) instanceof FEELFunction local
+                ? local
+                : FeelFunctions.LIBRARY.get(name);
     }
 
     @Override

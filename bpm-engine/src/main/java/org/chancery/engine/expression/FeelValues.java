@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.chancery.engine.value.CaseValues;
 import org.kie.dmn.feel.lang.ast.AtLiteralNode;
 import org.kie.dmn.feel.lang.ast.InfixOperator;
 import org.kie.dmn.feel.lang.ast.dialectHandlers.DefaultDialectHandler;
@@ -23,6 +24,7 @@ import org.kie.dmn.feel.runtime.FEELFunction;
 import org.kie.dmn.feel.runtime.Range;
 import org.kie.dmn.feel.runtime.UnaryTest;
 import org.kie.dmn.feel.util.EvalHelper;
+
 /**
  * Compares and converts values. The library ignores offsets and fractions of a second when it compares times, and
  * gives no error for values of different types.
@@ -49,8 +51,7 @@ final class FeelValues {
     static Object export(Object value, String source) {
         return switch (value) {
             case null -> null;
-            case BigDecimal number -> canonical(number);
-            case ZonedDateTime moment -> moment.toOffsetDateTime();
+
             case ComparablePeriod period -> period.asPeriod().normalized();
             case List<?> list -> list.stream().map(item -> export(item, source)).toList();
             case Map<?, ?> context -> {
@@ -62,7 +63,7 @@ final class FeelValues {
                 if (value instanceof FEELFunction || value instanceof Range || value instanceof UnaryTest) {
                     throw FeelExpression.failure(FeelExpression.TYPE_ERROR, source);
                 }
-                yield value;
+                yield CaseValues.normalize(value);
             }
         };
     }
@@ -72,7 +73,11 @@ final class FeelValues {
         if (owner instanceof List<?> list) {
             return list.stream().map(item -> property(item, name)).toList();
         }
-        requireType(owner == null || owner instanceof Map || owner instanceof Temporal || owner instanceof TemporalAmount || owner instanceof Range);
+        requireType(owner == null
+                || owner instanceof Map
+                || owner instanceof Temporal
+                || owner instanceof TemporalAmount
+                || owner instanceof Range);
         EvalHelper.PropertyValueResult found = EvalHelper.getDefinedValue(owner, name);
         requireType(found.isDefined() || owner == null || owner instanceof Map || name.equals("timezone"));
         return found.toOptional().orElse(null);
@@ -80,12 +85,15 @@ final class FeelValues {
 
     /** Returns the date, time or duration that an ISO 8601 string stands for, and any other value unchanged. */
     static Object parseTemporal(Object value, FeelScope scope) {
-        String function = value instanceof String text && text.length() <= MAX_ISO_LENGTH ? AtLiteralNode.fromAtValue(text).fnName : null;
+        String function = value instanceof String text && text.length() <= MAX_ISO_LENGTH
+                ? AtLiteralNode.fromAtValue(text).fnName
+                : null;
         if (function == null) {
             return value;
         }
         scope.budget.spend(FeelFunctions.CALL_UNITS);
-        return Objects.requireNonNullElse(FeelFunctions.LIBRARY.get(function).invokeReflectively(scope.current(), new Object[] {value}), value);
+        return Objects.requireNonNullElse(
+                FeelFunctions.LIBRARY.get(function).invokeReflectively(scope.current(), new Object[] {value}), value);
     }
 
     /** Returns the moment of a date or date-time in the office's zone, and any other value unchanged. */
@@ -103,13 +111,19 @@ final class FeelValues {
             return left == right;
         }
         if (left instanceof List<?> one && right instanceof List<?> other) {
-            return one.size() == other.size() && IntStream.range(0, one.size()).allMatch(i -> Boolean.TRUE.equals(areEqual(one.get(i), other.get(i), scope)));
+            return one.size() == other.size()
+                    && IntStream.range(0, one.size())
+                            .allMatch(i -> Boolean.TRUE.equals(areEqual(one.get(i), other.get(i), scope)));
         }
         if (left instanceof Map<?, ?> one && right instanceof Map<?, ?> other) {
-            return one.keySet().equals(other.keySet()) && one.keySet().stream().allMatch(key -> Boolean.TRUE.equals(areEqual(one.get(key), other.get(key), scope)));
+            return one.keySet().equals(other.keySet())
+                    && one.keySet().stream()
+                            .allMatch(key -> Boolean.TRUE.equals(areEqual(one.get(key), other.get(key), scope)));
         }
         Integer order = compare(left, right, scope);
-        return order != null ? Boolean.valueOf(order == 0) : DefaultDialectHandler.isEqual(left, right, () -> null, () -> null);
+        return order != null
+                ? Boolean.valueOf(order == 0)
+                : DefaultDialectHandler.isEqual(left, right, () -> null, () -> null);
     }
 
     /** Applies a comparison operator. The result is null only if an ordering has a null operand. */
@@ -139,7 +153,8 @@ final class FeelValues {
         return switch (one) {
             case BigDecimal a when other instanceof BigDecimal b -> a.compareTo(b);
             case String a when other instanceof String b -> a.compareTo(b);
-            case ZonedDateTime a when other instanceof ZonedDateTime b -> a.toInstant().compareTo(b.toInstant());
+            case ZonedDateTime a
+            when other instanceof ZonedDateTime b -> a.toInstant().compareTo(b.toInstant());
             case LocalTime a when other instanceof LocalTime b -> a.compareTo(b);
             case OffsetTime a when other instanceof OffsetTime b -> a.isEqual(b) ? 0 : a.compareTo(b);
             case Duration a when other instanceof Duration b -> a.compareTo(b);

@@ -16,6 +16,7 @@ import org.kie.dmn.feel.lang.ast.NameRefNode;
 import org.kie.dmn.feel.lang.ast.PathExpressionNode;
 import org.kie.dmn.feel.lang.ast.QualifiedNameNode;
 import org.kie.dmn.feel.lang.ast.StringNode;
+
 /** Finds the free variables of a syntax tree. */
 final class FeelVariableFinder {
 
@@ -25,13 +26,16 @@ final class FeelVariableFinder {
     static Set<String> find(ASTNode root, boolean inFilters) {
         Set<String> names = new LinkedHashSet<>();
         Set<String> bound = new HashSet<>(Set.of(UnaryTestMatcher.INPUT));
-        Consumer<ASTNode> visit = child -> find(child, inFilters).stream().filter(name -> !bound.contains(name)).forEach(names::add);
+        Consumer<ASTNode> visit = child -> find(child, inFilters).stream()
+                .filter(name -> !bound.contains(name))
+                .forEach(names::add);
         BaseNode node = MeteredNode.unwrap(root);
         switch (node) {
             case NameRefNode name -> names.add(name.getText());
             case QualifiedNameNode path -> visit.accept(path.getParts().getFirst());
             case PathExpressionNode path -> visit.accept(path.getExpression());
-            case FunctionInvocationNode call when MeteredNode.unwrap(call.getName()) instanceof NameRefNode -> visit.accept(call.getParams());
+            case FunctionInvocationNode call
+            when MeteredNode.unwrap(call.getName()) instanceof NameRefNode -> visit.accept(call.getParams());
             case FilterExpressionNode filter -> {
                 visit.accept(filter.getExpression());
                 bound.add("item");
@@ -40,13 +44,22 @@ final class FeelVariableFinder {
                 }
             }
             default -> {
-                bound.addAll(node instanceof BoxedNode boxed ? boxed.boundNames : node instanceof ForExpressionNode ? Set.of("partial") : Set.of());
+                bound.addAll(
+                        node instanceof BoxedNode boxed
+                                ? boxed.boundNames
+                                : node instanceof ForExpressionNode ? Set.of("partial") : Set.of());
                 for (ASTNode child : node.getChildrenNode()) {
                     visit.accept(child);
                     switch (child) {
-                        case ContextEntryNode entry -> bound.add(MeteredNode.unwrap(entry.getName()) instanceof StringNode key ? key.getValue() : entry.getName().getText());
-                        case IterationContextNode loop -> bound.add(loop.getName().getText());
-                        case FormalParameterNode parameter -> bound.add(parameter.getName().getText());
+                        case ContextEntryNode entry ->
+                            bound.add(
+                                    MeteredNode.unwrap(entry.getName()) instanceof StringNode key
+                                            ? key.getValue()
+                                            : entry.getName().getText());
+                        case IterationContextNode loop ->
+                            bound.add(loop.getName().getText());
+                        case FormalParameterNode parameter ->
+                            bound.add(parameter.getName().getText());
                         default -> {}
                     }
                 }

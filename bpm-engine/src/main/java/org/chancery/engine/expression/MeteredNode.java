@@ -26,6 +26,7 @@ import org.kie.dmn.feel.lang.ast.TemporalConstantNode;
 import org.kie.dmn.feel.lang.types.BuiltInType;
 import org.kie.dmn.feel.runtime.FEELFunction;
 import org.kie.dmn.feel.runtime.functions.CustomFEELFunction;
+
 /**
  * Wraps a node of the library's syntax tree. It charges each evaluation to the budget, turns the library's silent
  * errors into failures, and intercepts the nodes that would use reflection or unbounded work.
@@ -45,7 +46,11 @@ final class MeteredNode extends BaseNode {
 
     @Override
     public Type getResultType() { // only filters ask, to tell a condition from an index
-        return node instanceof InfixOpNode infix && infix.isBoolean() || node instanceof InNode || node instanceof BetweenNode ? BuiltInType.BOOLEAN : BuiltInType.UNKNOWN;
+        return node instanceof InfixOpNode infix && infix.isBoolean()
+                        || node instanceof InNode
+                        || node instanceof BetweenNode
+                ? BuiltInType.BOOLEAN
+                : BuiltInType.UNKNOWN;
     }
 
     @Override
@@ -61,50 +66,70 @@ final class MeteredNode extends BaseNode {
     private Object compute(FeelScope scope) {
         return switch (node) {
             case NameRefNode name -> scope.read(name.getText());
-            case QualifiedNameNode path -> follow(new MeteredNode(path.getParts().getFirst()).evaluate(scope), path.getParts().subList(1, path.getParts().size()), scope);
-            case PathExpressionNode path -> follow(path.getExpression().evaluate(scope),
-                    path.getName() instanceof QualifiedNameNode names ? names.getParts() : List.of(path.getName()), scope);
+            case QualifiedNameNode path ->
+                follow(
+                        new MeteredNode(path.getParts().getFirst()).evaluate(scope),
+                        path.getParts().subList(1, path.getParts().size()),
+                        scope);
+            case PathExpressionNode path ->
+                follow(
+                        path.getExpression().evaluate(scope),
+                        path.getName() instanceof QualifiedNameNode names ? names.getParts() : List.of(path.getName()),
+                        scope);
             case InfixOpNode infix -> apply(infix, scope);
-            case IfExpressionNode choice -> (Boolean.TRUE.equals(Boolean.class.cast(choice.getCondition().evaluate(scope))) ? choice.getThenExpression() : choice.getElseExpression()).evaluate(scope);
+            case IfExpressionNode choice ->
+                (Boolean.TRUE.equals(Boolean.class.cast(choice.getCondition().evaluate(scope)))
+                                ? choice.getThenExpression()
+                                : choice.getElseExpression())
+                        .evaluate(scope);
             case FilterExpressionNode filter -> {
-    Object items = filter.getExpression().evaluate(scope);
-    yield items == null ? null : new FilterExpressionNode(constant(items), filter.getFilter(), getText()).evaluate(scope);
-}
-case QuantifiedExpressionNode quantified -> quantify(quantified, 0, scope);
-case InNode in -> matcher(in.getValue(), scope).test(in.getExprs());
-            case BetweenNode between -> matcher(between.getValue(), scope).isBetween(between.getStart().evaluate(scope), true, between.getEnd().evaluate(scope), true);
+                Object items = filter.getExpression().evaluate(scope);
+                yield items == null
+                        ? null
+                        : new FilterExpressionNode(constant(items), filter.getFilter(), getText()).evaluate(scope);
+            }
+            case QuantifiedExpressionNode quantified -> quantify(quantified, 0, scope);
+            case InNode in -> matcher(in.getValue(), scope).test(in.getExprs());
+            case BetweenNode between ->
+                matcher(between.getValue(), scope)
+                        .isBetween(
+                                between.getStart().evaluate(scope),
+                                true,
+                                between.getEnd().evaluate(scope),
+                                true);
             case FunctionInvocationNode call -> invoke(call, scope);
             default -> node.evaluate(scope);
         };
     }
 
     private static BaseNode constant(Object value) {
-    return new TemporalConstantNode(value, null, List.of(), "");
-}
+        return new TemporalConstantNode(value, null, List.of(), "");
+    }
 
-/** The library ignores the end of a range such as {@code 1..9}, and takes a null for true in {@code every}. */
-private static Boolean quantify(QuantifiedExpressionNode quantified, int level, FeelScope scope) {
-    if (level == quantified.getIterationContexts().size()) {
-        return (Boolean) quantified.getExpression().evaluate(scope);
-    }
-    IterationContextNode loop = quantified.getIterationContexts().get(level);
-    String name = loop.getName().getText();
-    BaseNode each = new MeteredNode(new NameRefNode(BuiltInType.UNKNOWN, name));
-    if (!(new MeteredNode(new ForExpressionNode(List.of(loop), each, loop.getText())).evaluate(scope) instanceof List<?> items)) {
-        return null;
-    }
-    boolean some = quantified.getQuantifier().positiveTest();
-    for (Object item : items) {
-        FeelScope inner = scope.newChild();
-        inner.setValue(name, item);
-        if (Boolean.TRUE.equals(quantify(quantified, level + 1, inner)) == some) {
-            return some;
+    /** The library ignores the end of a range such as {@code 1..9}, and takes a null for true in {@code every}. */
+    private static Boolean quantify(QuantifiedExpressionNode quantified, int level, FeelScope scope) {
+        if (level == quantified.getIterationContexts().size()) {
+            return (Boolean) quantified.getExpression().evaluate(scope);
         }
+        IterationContextNode loop = quantified.getIterationContexts().get(level);
+        String name = loop.getName().getText();
+        BaseNode each = new MeteredNode(new NameRefNode(BuiltInType.UNKNOWN, name));
+        if (!(new MeteredNode(new ForExpressionNode(List.of(loop), each, loop.getText())).evaluate(scope)
+                instanceof List<?> items)) {
+            return null;
+        }
+        boolean some = quantified.getQuantifier().positiveTest();
+        for (Object item : items) {
+            FeelScope inner = scope.newChild();
+            inner.setValue(name, item);
+            if (Boolean.TRUE.equals(quantify(quantified, level + 1, inner)) == some) {
+                return some;
+            }
+        }
+        return !some;
     }
-    return !some;
-}
 
-private static UnaryTestMatcher matcher(BaseNode input, FeelScope scope) {
+    private static UnaryTestMatcher matcher(BaseNode input, FeelScope scope) {
         return new UnaryTestMatcher(input.evaluate(scope), UnaryTestMatcher.INPUT, scope);
     }
 
@@ -123,7 +148,9 @@ private static UnaryTestMatcher matcher(BaseNode input, FeelScope scope) {
         if (operator == InfixOperator.AND || operator == InfixOperator.OR) {
             Boolean decisive = operator == InfixOperator.OR;
             Object right = decisive.equals(left) ? left : infix.getRight().evaluate(scope);
-            return decisive.equals(right) ? decisive : operator.evaluate(Boolean.class.cast(left), Boolean.class.cast(right), scope);
+            return decisive.equals(right)
+                    ? decisive
+                    : operator.evaluate(Boolean.class.cast(left), Boolean.class.cast(right), scope);
         }
         Object right = infix.getRight().evaluate(scope);
         if (operator.isBoolean()) {
@@ -133,17 +160,24 @@ private static UnaryTestMatcher matcher(BaseNode input, FeelScope scope) {
     }
 
     private static Object calculate(Object left, InfixOperator operator, Object right, FeelScope scope) {
-        if (operator == InfixOperator.ADD && left instanceof LocalDate && right instanceof String time && time.startsWith("T")) {
+        if (operator == InfixOperator.ADD
+                && left instanceof LocalDate
+                && right instanceof String time
+                && time.startsWith("T")) {
             return left + time; // Camunda's date fields are strings, so its models append the time like this
         }
         FeelValues.requireType(left instanceof String == right instanceof String);
         if (operator == InfixOperator.POW && left instanceof BigDecimal base && right instanceof BigDecimal exponent) {
             double size = Math.abs(exponent.doubleValue());
-            EvaluationBudget.require(size < Integer.MAX_VALUE && (base.signum() == 0 || size * Math.abs(StrictMath.log10(base.abs().doubleValue())) <= EvaluationBudget.MAX_DIGITS));
+            EvaluationBudget.require(size < Integer.MAX_VALUE
+                    && (base.signum() == 0
+                            || size * Math.abs(StrictMath.log10(base.abs().doubleValue()))
+                                    <= EvaluationBudget.MAX_DIGITS));
             scope.budget.spend(exponent.scale() > 0 ? FeelFunctions.SERIES_UNITS : FeelFunctions.CALL_UNITS);
         }
         Object result = left instanceof Temporal && right instanceof Temporal && left.getClass() != right.getClass()
-                ? operator.evaluate(FeelValues.atZone(left, scope.zone()), FeelValues.atZone(right, scope.zone()), scope)
+                ? operator.evaluate(
+                        FeelValues.atZone(left, scope.zone()), FeelValues.atZone(right, scope.zone()), scope)
                 : operator.evaluate(left, right, scope);
         FeelValues.requireType(result != null);
         return result;
@@ -151,15 +185,20 @@ private static UnaryTestMatcher matcher(BaseNode input, FeelScope scope) {
 
     private static Object invoke(FunctionInvocationNode call, FeelScope scope) {
         BaseNode name = unwrap(call.getName());
-        Object function = name instanceof NameRefNode ? scope.getValue(name.getText()) : call.getName().evaluate(scope);
+        Object function = name instanceof NameRefNode
+                ? scope.getValue(name.getText())
+                : call.getName().evaluate(scope);
         List<?> arguments = call.getParams().evaluate(scope);
         if (!(function instanceof CustomFEELFunction defined)) {
             return new FeelFunctions(scope.current()).invoke(name.getText(), arguments);
         }
         List<FEELFunction.Param> parameters = defined.getParameters().getFirst();
-        List<?> values = FeelFunctions.toPositional(arguments, parameters.stream().map(FEELFunction.Param::getName).toList());
+        List<?> values = FeelFunctions.toPositional(
+                arguments, parameters.stream().map(FEELFunction.Param::getName).toList());
         FeelValues.requireType(values.size() == parameters.size()
-                && IntStream.range(0, values.size()).allMatch(i -> parameters.get(i).type.isAssignableValue(values.get(i))));
-        return defined.invoke(defined.getEvaluationContext().current(), values.toArray()).getOrElse(null);
+                && IntStream.range(0, values.size())
+                        .allMatch(i -> parameters.get(i).type.isAssignableValue(values.get(i))));
+        return defined.invoke(defined.getEvaluationContext().current(), values.toArray())
+                .getOrElse(null);
     }
 }

@@ -14,6 +14,7 @@ import org.kie.dmn.feel.lang.ast.UnaryTestNode;
 import org.kie.dmn.feel.lang.types.BuiltInType;
 import org.kie.dmn.feel.runtime.Range;
 import org.kie.dmn.feel.runtime.impl.UndefinedValueComparable;
+
 /**
  * Tests a value against a table cell or the right side of {@code in} (DMN 1.5 §10.3.2.10). A result is null if it
  * depends on the order of a null. The library would answer "no match" for a value of the wrong type.
@@ -40,15 +41,26 @@ record UnaryTestMatcher(Object input, String alias, FeelScope scope) {
                 yield found == null ? null : found != tests.isNegated();
             }
             case ListNode tests when tests == test -> any(tests.getElements(), this::test);
-            case UnaryTestNode comparison -> holds(InfixOperator.determineOperator(comparison.getOperator().symbol), comparison.getValue().evaluate(inner));
-            case RangeNode equality when equality.getStart() == equality.getEnd() -> holds(InfixOperator.EQ, equality.getStart().evaluate(inner));
-            case RangeNode range -> isBetween(range.getStart().evaluate(inner), range.getLowerBound() == RangeNode.IntervalBoundary.CLOSED,
-                    range.getEnd().evaluate(inner), range.getUpperBound() == RangeNode.IntervalBoundary.CLOSED);
+            case UnaryTestNode comparison ->
+                holds(
+                        InfixOperator.determineOperator(comparison.getOperator().symbol),
+                        comparison.getValue().evaluate(inner));
+            case RangeNode equality
+            when equality.getStart() == equality.getEnd() ->
+                holds(InfixOperator.EQ, equality.getStart().evaluate(inner));
+            case RangeNode range ->
+                isBetween(
+                        range.getStart().evaluate(inner),
+                        range.getLowerBound() == RangeNode.IntervalBoundary.CLOSED,
+                        range.getEnd().evaluate(inner),
+                        range.getUpperBound() == RangeNode.IntervalBoundary.CLOSED);
             default -> {
                 Object value = test.evaluate(inner);
                 // As in Camunda, a cell may also be a condition on other variables.
-                boolean condition = inner.wasRead() || !(input instanceof Boolean || node instanceof BooleanNode)
-                        && (node.getResultType() == BuiltInType.BOOLEAN || input != null && value instanceof Boolean);
+                boolean condition = inner.wasRead()
+                        || !(input instanceof Boolean || node instanceof BooleanNode)
+                                && (node.getResultType() == BuiltInType.BOOLEAN
+                                        || input != null && value instanceof Boolean);
                 yield condition && (value == null || value instanceof Boolean) ? (Boolean) value : isIn(value);
             }
         };
@@ -56,8 +68,12 @@ record UnaryTestMatcher(Object input, String alias, FeelScope scope) {
 
     private Boolean isIn(Object value) {
         return switch (value) {
-            case Range range -> isBetween(range.getLowEndPoint(), range.getLowBoundary() == Range.RangeBoundary.CLOSED,
-                    range.getHighEndPoint(), range.getHighBoundary() == Range.RangeBoundary.CLOSED);
+            case Range range ->
+                isBetween(
+                        range.getLowEndPoint(),
+                        range.getLowBoundary() == Range.RangeBoundary.CLOSED,
+                        range.getHighEndPoint(),
+                        range.getHighBoundary() == Range.RangeBoundary.CLOSED);
             case List<?> list when input instanceof List -> list.contains(input) || holds(InfixOperator.EQ, list);
             case List<?> list -> any(list, this::isIn);
             case null, default -> holds(InfixOperator.EQ, value);
@@ -71,7 +87,9 @@ record UnaryTestMatcher(Object input, String alias, FeelScope scope) {
     }
 
     private Boolean holds(InfixOperator operator, Object value) {
-        return value instanceof UndefinedValueComparable ? Boolean.TRUE : FeelValues.holds(input, operator, value, scope);
+        return value instanceof UndefinedValueComparable
+                ? Boolean.TRUE
+                : FeelValues.holds(input, operator, value, scope);
     }
 
     /** Alternatives may have several types. It is a type error if some fail and the input fits none. */
@@ -86,7 +104,9 @@ record UnaryTestMatcher(Object input, String alias, FeelScope scope) {
                     return true;
                 }
                 result = matches == null ? null : result;
-                fits |= alternative instanceof BaseNode node ? !(MeteredNode.unwrap(node) instanceof NullNode) : alternative != null;
+                fits |= alternative instanceof BaseNode node
+                        ? !(MeteredNode.unwrap(node) instanceof NullNode)
+                        : alternative != null;
             } catch (IllegalArgumentException otherType) {
                 scope.budget.spend(FeelFunctions.CALL_UNITS);
                 misfits = true;

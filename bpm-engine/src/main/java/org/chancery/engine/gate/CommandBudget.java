@@ -1,6 +1,5 @@
 package org.chancery.engine.gate;
 
-import org.kie.dmn.feel.FEEL;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.chancery.engine.EngineException;
