@@ -52,7 +52,8 @@ export class CertificateReport {
   }
 
   details() {
-    return this.found.certificates ? [this.about(), ...this.judges(), ...this.findings(), ...this.keys()] : [];
+    if (!this.found.certificates) return [];
+    return [this.about(), ...this.judges(), ...this.findings('findings'), ...this.findings('premises'), ...this.keys()];
   }
 
   about() {
@@ -100,17 +101,19 @@ export class CertificateReport {
       : this.say('certificate.step', String(leaf), String(step + 1n));
   }
 
-  findings() {
+  /** @param {'findings'|'premises'} section */
+  findings(section) {
     const { say } = this;
     const known = new Map();
     for (const finding of this.found.certificates.flatMap(({ findings }) => findings)) {
+      if ((finding.kind === 'premises') !== (section === 'premises')) continue;
       known.set(JSON.stringify([finding.kind, this.place(finding), finding.reason]), finding);
     }
     if (known.size === 0) return [];
     const shown = [...known.values()].slice(0, SHOWN).map((finding) => this.finding(finding));
     const more = make('p', { className: 'hint', textContent: say('certificate.findings.more', String(known.size - SHOWN)) });
     return [
-      make('h2', { textContent: say('certificate.findings') }),
+      make('h2', { textContent: say(`certificate.${section}`) }),
       make('ol', { className: 'steps' }, shown),
       ...(known.size > SHOWN ? [more] : []),
     ];

@@ -14,7 +14,7 @@ const BETWEEN = `\n\n${FIRST_LINE}\n`;
 const MAX_BYTES = 16 * 1024 * 1024;
 const VERDICTS = new Set(['FOLLOWED', 'RECORDED', 'DEVIATED', 'NOT_JUDGED']);
 const CERTIFYING_VERDICTS = new Set(['FOLLOWED', 'RECORDED']);
-const KINDS = ['deviations', 'recorded', 'notJudged'];
+const KINDS = ['deviations', 'recorded', 'notJudged', 'premises'];
 
 /** Whether a file claims to hold certificates. */
 export const isCertificate = (file) => textOf(file.slice(0, FIRST_LINE.length + 1)) === `${FIRST_LINE}\n`;
@@ -166,7 +166,7 @@ export async function verifyCertificates(file, policy) {
 /** Whether the verdict certifies the case although the certificate's own findings rule that out. */
 async function contradictsItself({ verdict, findings }) {
   const of = (kind) => findings.filter((one) => one.kind === kind);
-  if (verdict === 'FOLLOWED') return findings.length > 0;
+  if (verdict === 'FOLLOWED') return findings.length > of('premises').length;
   if (verdict !== 'RECORDED') return false;
   if (of('deviations').length === 0 || of('notJudged').length > 0) return true;
   const recorded = new Set(of('recorded').map(referenceOf));

@@ -11,7 +11,8 @@ const WHOLE = new Set(['long', 'integer', 'short']);
 const NUMBER = /^-?\d+(\.\d+)?(E-?\d+)?$/;
 /** Amounts of money have two decimals. A number without decimals is often an identifier. */
 const AMOUNT = /^-?\d{4,15}\.\d{2}$/;
-const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?Z$/;
+const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:\d\d)$/;
+const TAG = /^\$(number|date|time|dateTime|duration)$/;
 const LATEST = 8.64e15; // ECMA-262 §21.4.1.1
 
 const isComposed = (value) => value !== null && typeof value === 'object' && !(value instanceof JsonNumber);
@@ -43,7 +44,9 @@ export class ValueFormatter {
     if (text === '') return say('value.none');
     if (type === 'boolean' && /^[01]$/.test(text)) return say(`value.${text}`);
     if (type === 'date' && /^-?\d{1,16}$/.test(text) && Math.abs(text) <= LATEST) return this.at(Number(text));
-    if ((WHOLE.has(type) && /^-?\d+$/.test(text)) || (type === 'double' && NUMBER.test(text))) return this.number(text);
+    if ((WHOLE.has(type) && /^-?\d+$/.test(text)) || (type === 'decimal' && NUMBER.test(text))) return this.number(text);
+    if (type === 'temporal' || type === 'json') return this.json(name, text, false);
+    if (type === 'personal') return say('value.sealed', text);
     return say('value.other', type, text);
   }
 
@@ -82,6 +85,10 @@ export class ValueFormatter {
     if (typeof value === 'string') {
       if (INSTANT.test(value) && !Number.isNaN(Date.parse(value))) return this.at(Date.parse(value));
       return value === '' ? say('value.empty') : (this.titles.option(name, value) ?? this.amount(value));
+    }
+    const [[tag, text] = [], ...others] = membersOf(value);
+    if (TAG.test(tag) && typeof text === 'string' && others.length === 0) {
+      return tag === '$number' ? this.number(text) : this.stated(name, text);
     }
     const parts = Array.isArray(value)
       ? value.map((each) => this.stated(name, each))

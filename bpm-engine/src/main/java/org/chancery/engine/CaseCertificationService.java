@@ -109,12 +109,18 @@ public interface CaseCertificationService {
      * @param status the witnesses that certified the ended case; none while it is running
      * @param witnesses each witness's progress, also for a running case
      * @param findings the findings in ledger order
+     * @param premises what the witnesses accept without a check, as one sentence per language tag
      */
     record Certification(
-            State state, CertificationStatus status, List<WitnessProgress> witnesses, List<Finding> findings) {
+            State state,
+            CertificationStatus status,
+            List<WitnessProgress> witnesses,
+            List<Finding> findings,
+            List<Map<String, StructuredMessage>> premises) {
         public Certification {
             witnesses = List.copyOf(witnesses);
             findings = List.copyOf(findings);
+            premises = List.copyOf(premises);
         }
 
         /** Returns the value to display, applying {@link WitnessProgress#stabilize} to each witness. */
@@ -126,7 +132,7 @@ public interface CaseCertificationService {
                             .map(current::stabilize)
                             .orElse(current))
                     .toList();
-            return new Certification(state, status, shown, findings);
+            return new Certification(state, status, shown, findings, premises);
         }
     }
 

@@ -3,15 +3,17 @@ package org.chancery.engine;
 import java.util.List;
 
 /**
- * The result of checking every case in a ledger for conformance, using only public records.
+ * The result of checking every case in a ledger for conformance.
  *
  * @param entries the number of ledger entries checked
  * @param cases the number of cases in those entries
  * @param ended cases that have ended
  * @param conformant cases in which every step so far could be checked and is allowed by the model
+ * @param withheld the steps that were accepted as premises, because they depend on values that the check could not see
  * @param findings findings for the other cases, ordered by case start and then by ledger index
  */
-public record ConformanceReport(long entries, long cases, long ended, long conformant, List<Finding> findings) {
+public record ConformanceReport(
+        long entries, long cases, long ended, long conformant, long withheld, List<Finding> findings) {
 
     /** The severity of a finding. */
     public enum Kind {

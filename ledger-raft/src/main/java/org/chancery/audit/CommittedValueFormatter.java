@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,6 +30,7 @@ record CommittedValueFormatter(VerifierMessages messages, ZoneId zone, Map<Strin
     /** A monetary amount has two decimals; a number without them is often an identifier. */
     private static final Pattern AMOUNT = Pattern.compile("-?\\d{4,15}\\.\\d{2}");
 
+    private static final Set<String> TAGS = Set.of("$number", "$date", "$time", "$dateTime", "$duration");
     private static final Pattern TYPED = Pattern.compile("([a-zA-Z]+):(.*)", Pattern.DOTALL);
     private static final Pattern COMMITMENT = Pattern.compile("[-_A-Za-z0-9]{43}");
     private static final Pattern ENTRY = Pattern.compile("(.+)\\[(\\d{1,9})]");
@@ -89,7 +91,9 @@ record CommittedValueFormatter(VerifierMessages messages, ZoneId zone, Map<Strin
             case "date" -> instant(text).map(time -> messages.formatTime(time, zone));
             case "long", "integer", "short" ->
                 INTEGER.matcher(text).matches() ? Optional.of(formatNumber(text)) : Optional.empty();
-            case "double" -> formatDecimal(text);
+            case "decimal" -> formatDecimal(text);
+            case "temporal", "json" -> StrictJson.parseValue(text).map(json -> formatJson(name, json));
+            case "personal" -> Optional.of(messages.format("value.sealed", text));
             default -> Optional.empty();
         };
         return known.orElseGet(() -> messages.format("value.other", type, text));
@@ -141,6 +145,11 @@ record CommittedValueFormatter(VerifierMessages messages, ZoneId zone, Map<Strin
                 list.stream()
                         .map(each -> formatJson(name, each))
                         .collect(Collectors.joining(messages.format("list.and")));
+            case Map<?, ?> tagged
+            when tagged.size() == 1
+                    && TAGS.containsAll(tagged.keySet())
+                    && tagged.values().iterator().next() instanceof String text ->
+                tagged.containsKey("$number") ? formatNumber(text) : formatJson(name, text);
             case Map<?, ?> members ->
                 members.entrySet().stream()
                         .map(each -> messages.format(

@@ -64,6 +64,11 @@ final class AuditCommand implements Callable<Integer> {
     @Option(names = "--conformance", description = "Check every case against its model instead, from public records.")
     private boolean conformance;
 
+    @Option(
+            names = "--premises",
+            description = "Like `--conformance`, but also recompute private steps with this node's keys.")
+    private boolean premises;
+
     /** The maximum wait for a quorum, by shard name. */
     Function<String, Duration> quorumTimeout = shard -> OfflineShard.QUORUM_TIMEOUT;
 
@@ -89,7 +94,7 @@ final class AuditCommand implements Callable<Integer> {
         if (!offline.hasLedger()) {
             return terminal.fail(printer.message("no-ledger", properties.data()));
         }
-        if (!conformance && offline.isLogOnly()) {
+        if (!conformance && !premises && offline.isLogOnly()) {
             return terminal.fail(printer.message("log-only", properties.data()));
         }
         try (DataDirectory directory = DataDirectory.acquire(properties.data());
@@ -106,6 +111,10 @@ final class AuditCommand implements Callable<Integer> {
             return terminal.fail(printer.message("no-quorum", shard.name()));
         }
         try {
+            if (premises) {
+                return report(
+                        EngineNode.checkPremises(shard.ledger(), shard.keys(), terminal.locale(), Clock.systemUTC()));
+            }
             return conformance
                     ? report(EngineNode.checkConformance(shard.ledger(), terminal.locale(), Clock.systemUTC()))
                     : report(

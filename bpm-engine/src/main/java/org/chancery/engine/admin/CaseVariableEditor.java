@@ -153,8 +153,7 @@ record CaseVariableEditor(RunningCaseOperations cases, DeploymentResourceCache f
             case NUMBER -> text.isEmpty() ? text : parseNumber(text);
             default -> text;
         };
-        return input.validate(new FormSchema(field.key(), List.of(field)), Map.of(field.key(), raw))
-                .get(field.key());
+        return input.validateValue(field, raw);
     }
 
     private static Boolean parseBoolean(String text) {

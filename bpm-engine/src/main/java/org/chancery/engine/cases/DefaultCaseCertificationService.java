@@ -109,7 +109,15 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
             List<WitnessProgress> witnesses = checked.leaves().isEmpty()
                     ? List.of()
                     : new WitnessProgressReader(checked.pseudonym(), checked.leaves()).read(ledger.witnesses());
-            return new Certification(state(checked, status, findings), status, witnesses, findings);
+            return new Certification(
+                    state(checked, status, findings),
+                    status,
+                    witnesses,
+                    findings,
+                    checked.conformance().stream()
+                            .flatMap(result -> result.premises().stream())
+                            .map(WitnessFindingDescriber::messages)
+                            .toList());
         }));
     }
 

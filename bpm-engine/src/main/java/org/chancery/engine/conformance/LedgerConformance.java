@@ -89,6 +89,11 @@ public final class LedgerConformance {
      * @throws CheckerStateStore.StateMismatchException if a case does not match its stored summary
      */
     public List<CheckerFinding> read(long leaf, byte[] publicPart) {
+        return read(leaf, publicPart, DisclosedValues.NONE);
+    }
+
+    /** Reads the next record as an entitled witness. Disclosed values are never stored, so use a checker without a store. */
+    public List<CheckerFinding> read(long leaf, byte[] publicPart, DisclosedValues disclosed) {
         if (leaf != next) {
             throw new IllegalArgumentException("record " + next + " is next, not " + leaf);
         }
@@ -97,6 +102,12 @@ public final class LedgerConformance {
         entry.cases().forEach(name -> affected.put(name, cases.open(name)));
         next++;
         cases.beginEntry(affected.values(), leaf, publicPart);
+        affected.forEach((name, tracker) -> {
+            Map<String, Object> fields = tracker.replay().state().fields;
+            fields.clear();
+            fields.putAll(disclosed.fields().getOrDefault(name, Map.of()));
+        });
+        entry.steps().forEach(step -> step.facts().putAll(disclosed.variables().getOrDefault(step.number(), Map.of())));
         List<CheckerFinding> found = read(entry, affected);
         affected.values().stream()
                 .filter(CaseReplayTracker::hasEnded)

@@ -3,6 +3,7 @@ package org.chancery.engine.documents;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -87,17 +88,25 @@ public final class PersonalValueSession implements PersonalValue.Store {
                                 PersonalFieldRepository.fieldKey(row.field()).equals(field.key()))
                         .toList();
         ROWS_DECRYPTED.spend(rows.size() + 1);
-        Optional<String> text = Optional.ofNullable(PersonalFieldRepository.decryptAll(caseEntity.number(), rows, keys)
-                        .get(field.key()))
-                .flatMap(PersonalFieldRepository.Decrypted::value);
+
         Set<String> subjects = rows.stream()
                 .map(PersonalFieldRepository.EncryptedRow::personId)
                 .collect(Collectors.toSet());
-        if (subjects.stream().anyMatch(keys::isErased)) {
+        if (subjects.stream().anyMatch(subject -> keys.find(subject).isEmpty())) {
             throw erased();
         }
         // That a field was left empty is visible in the record anyway, so a value without rows has no subject.
-        return new PersonalValue(text.map(field::parseStored).orElseGet(field::emptyValue), subjects, Set.of());
+        return new PersonalValue(
+                toValue(field, PersonalFieldRepository.decryptAll(caseEntity.number(), rows, keys)),
+                subjects,
+                Set.of());
+    }
+
+    static Object toValue(FormField field, Map<String, PersonalFieldRepository.Decrypted> stored) {
+        return Optional.ofNullable(stored.get(field.key()))
+                .flatMap(PersonalFieldRepository.Decrypted::value)
+                .map(field::parseStored)
+                .orElseGet(field::emptyValue);
     }
 
     @Override
@@ -118,10 +127,18 @@ public final class PersonalValueSession implements PersonalValue.Store {
 
     @Override
     public PersonalValue decrypt(PersonalValue.Encrypted value) {
-        byte[] plain =
-                JointKey.decrypt(keys, ASSOCIATED_DATA, value.ciphertext()).orElseThrow(PersonalValueSession::erased);
-        String json = new String(plain, SALT_BYTES, plain.length - SALT_BYTES, StandardCharsets.UTF_8);
-        return new PersonalValue(CaseValueCodec.read(json), JointKey.readSubjects(value.ciphertext()), Set.of());
+        return open(keys, value).orElseThrow(PersonalValueSession::erased);
+    }
+
+    /** @return empty if a subject has been erased, or if the content does not match its commitment */
+    static Optional<PersonalValue> open(SubjectKeyStore keys, PersonalValue.Encrypted value) {
+        return JointKey.decrypt(keys, ASSOCIATED_DATA, value.ciphertext())
+                .filter(plain -> value.commitment()
+                        .equals(JointKey.commitment(
+                                Arrays.copyOf(plain, SALT_BYTES), Arrays.copyOfRange(plain, SALT_BYTES, plain.length))))
+                .map(plain -> new String(plain, SALT_BYTES, plain.length - SALT_BYTES, StandardCharsets.UTF_8))
+                .map(json -> new PersonalValue(
+                        CaseValueCodec.read(json), JointKey.readSubjects(value.ciphertext()), Set.of()));
     }
 
     /** Reading erased data as null would give a wrong answer silently. */

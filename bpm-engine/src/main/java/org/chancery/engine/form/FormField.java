@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.chancery.engine.expression.FeelExpression;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.engine.value.ValueKind;
 
@@ -88,6 +89,8 @@ public record FormField(
      * @param required whether a value is always required
      * @param requiredIf the choice that makes a value required
      * @param decimals the maximum number of decimal places
+     * @param format {@code email}, {@code phone}, or anything else for free text
+     * @param hiddenIf the conditions of the field and its groups; a hidden field counts as empty and is not required
      */
     public record Constraints(
             boolean required,
@@ -97,7 +100,9 @@ public record FormField(
             Optional<Pattern> pattern,
             Optional<BigDecimal> min,
             Optional<BigDecimal> max,
-            OptionalInt decimals) {}
+            OptionalInt decimals,
+            String format,
+            List<FeelExpression> hiddenIf) {}
 
     /** Creates a read-only public text field for a handler's result that is in no form. */
     public static FormField result(String key) {
@@ -109,7 +114,9 @@ public record FormField(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                "",
+                List.of());
         return new FormField(
                 key, Kind.TEXT, key, false, "", true, false, true, Optional.empty(), Set.of(), none, List.of());
     }

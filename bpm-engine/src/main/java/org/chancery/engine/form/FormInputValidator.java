@@ -3,14 +3,18 @@ package org.chancery.engine.form;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.re2j.Pattern;
 import java.math.BigDecimal;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.FieldValidator;
@@ -44,6 +48,13 @@ public final class FormInputValidator {
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
+    /** An address as in HTML (section 4.10.5.1.5), and an international number (E.164). */
+    private static final Map<String, Pattern> FORMATS = Map.of(
+            "email",
+            Pattern.compile("[\\w.!#$%&'*+/=?^`{|}~-]+@[a-zA-Z0-9-]+(\\.[a-zA-Z0-9-]+)*"),
+            "phone",
+            Pattern.compile("(\\+|00)[1-9]\\d{4,20}"));
+
     private final Map<String, FieldValidator> validators;
 
     public FormInputValidator(Map<String, FieldValidator> validators) {
@@ -56,12 +67,28 @@ public final class FormInputValidator {
      * @throws InvalidInput with every problem
      */
     public Map<String, Object> validate(FormSchema form, Map<String, ?> entered) {
+        return validate(form, entered, Map.of());
+    }
+
+    /** @param stored the values that the form showed; conditions read its read-only fields from here, not from the input */
+    public Map<String, Object> validate(FormSchema form, Map<String, ?> entered, Map<String, ?> stored) {
         List<Problem> problems = new ArrayList<>();
-        Map<String, Object> values = validateFields(form.fields(), entered, "", problems);
+        Map<String, Object> values = validateFields(form.fields(), entered, stored, "", problems);
         if (!problems.isEmpty()) {
             throw new InvalidInput(problems);
         }
         return values;
+    }
+
+    /** Validates one field on its own, as if it were shown. Returns {@code null} for an empty value. */
+    public Object validateValue(FormField field, Object raw) {
+        List<Problem> problems = new ArrayList<>();
+        if (field.limits().required() && (isEmpty(raw) || isUnticked(field, raw))) {
+            throw new InvalidInput(field.key(), "field.required", Map.of());
+        }
+        return isEmpty(raw)
+                ? null
+                : convert(field, field.key(), raw, Map.of(), problems).orElseThrow(() -> new InvalidInput(problems));
     }
 
     /** Converts a stored value to the type that form-js expects. Personal values are stored as text. */
@@ -81,8 +108,17 @@ public final class FormInputValidator {
     }
 
     private Map<String, Object> validateFields(
-            List<FormField> fields, Map<String, ?> entered, String prefix, List<Problem> problems) {
+            List<FormField> fields,
+            Map<String, ?> entered,
+            Map<String, ?> outer,
+            String prefix,
+            List<Problem> problems) {
         Map<String, Object> values = new LinkedHashMap<>();
+        Map<String, Object> shown = new HashMap<>(outer);
+        fields.stream()
+                .filter(field -> !field.readOnly())
+                .forEach(field -> shown.put(field.key(), toConditionValue(field, entered.get(field.key()))));
+        shown.put("this", new HashMap<>(shown));
         Map<String, Object> remaining = new LinkedHashMap<>(entered);
         for (FormField field : fields) {
             boolean given = remaining.containsKey(field.key());
@@ -91,17 +127,39 @@ public final class FormInputValidator {
                 continue; // the UI sends read-only values back; this is neither an error nor a change
             }
             String name = prefix + field.key();
-            boolean required = isRequired(field, entered);
-            if (!isEmpty(raw) && !(required && isUnticked(field, raw))) {
-                convert(field, name, raw, problems).ifPresent(value -> values.put(field.key(), value));
+            boolean hidden = isHidden(field, shown);
+            boolean required = !hidden && isRequired(field, entered);
+            if (!hidden && !isEmpty(raw) && !(required && isUnticked(field, raw))) {
+                convert(field, name, raw, shown, problems).ifPresent(value -> values.put(field.key(), value));
             } else if (required) {
                 problems.add(problem(name, "field.required"));
-            } else if (given && prefix.isEmpty() && field.personal()) {
+            } else if ((given || hidden) && prefix.isEmpty() && field.personal()) {
                 clearedValue(field, raw).ifPresent(value -> values.put(field.key(), value));
             }
         }
         reportUnknown(remaining.keySet(), prefix, problems);
         return values;
+    }
+
+    /** Returns a value as form-js holds it, since its conditions must give the same answer here. */
+    private static Object toConditionValue(FormField field, Object raw) {
+        return raw != null
+                ? raw
+                : switch (field.kind()) {
+                    case TEXT -> "";
+                    case CHOICES, LIST -> List.of();
+                    default -> field.emptyValue();
+                };
+    }
+
+    private static boolean isHidden(FormField field, Map<String, Object> shown) {
+        try {
+            return field.limits().hiddenIf().stream()
+                    .anyMatch(condition -> Boolean.TRUE.equals(
+                            condition.evaluate(name -> CaseValues.normalize(shown.get(name)), ZoneOffset.UTC)));
+        } catch (EngineException unusableInput) {
+            return false; // form-js shows the field too
+        }
     }
 
     private static void reportUnknown(Set<String> keys, String prefix, List<Problem> problems) {
@@ -136,7 +194,8 @@ public final class FormInputValidator {
                         .isPresent();
     }
 
-    private Optional<Object> convert(FormField field, String name, Object raw, List<Problem> problems) {
+    private Optional<Object> convert(
+            FormField field, String name, Object raw, Map<String, ?> shown, List<Problem> problems) {
         return switch (field.kind()) {
             case TEXT -> convertText(field, name, raw, problems);
             case NUMBER -> convertNumber(field, name, raw, problems);
@@ -145,7 +204,7 @@ public final class FormInputValidator {
             case CHOICE -> convertChoice(field, name, raw, problems);
             case DATE, TIME, DATE_TIME -> convertTime(field, name, raw, problems);
             case CHOICES -> convertChoices(field, name, raw, problems);
-            case LIST -> convertList(field, name, raw, problems);
+            case LIST -> convertList(field, name, raw, shown, problems);
         };
     }
 
@@ -168,6 +227,11 @@ public final class FormInputValidator {
         if (constraints.pattern().isPresent()
                 && !constraints.pattern().get().matcher(text).find()) {
             return reject(problems, problem(name, "field.pattern"));
+        }
+        Pattern format = FORMATS.get(constraints.format());
+        if (format != null && !format.matcher(text).matches()) {
+            return reject(
+                    problems, problem(name, constraints.format().equals("email") ? "field.email" : "field.phone"));
         }
         return field.check().isPresent()
                 ? applyValidator(field.check().get(), name, text, problems)
@@ -248,7 +312,8 @@ public final class FormInputValidator {
         return allowed ? limitSize(field, name, raw, problems) : reject(problems, problem(name, "field.option"));
     }
 
-    private Optional<Object> convertList(FormField field, String name, Object raw, List<Problem> problems) {
+    private Optional<Object> convertList(
+            FormField field, String name, Object raw, Map<String, ?> shown, List<Problem> problems) {
         if (!(raw instanceof List<?> entries)) {
             return reject(problems, problem(name, "field.list"));
         }
@@ -262,7 +327,7 @@ public final class FormInputValidator {
             if (entries.get(i) instanceof Map<?, ?> entry) {
                 Map<String, Object> named = new LinkedHashMap<>();
                 entry.forEach((key, value) -> named.put(String.valueOf(key), value));
-                typed.add(validateFields(field.items(), named, prefix, problems));
+                typed.add(validateFields(field.items(), named, shown, prefix, problems));
             } else {
                 problems.add(problem(name + "[" + i + "]", "field.list"));
             }

@@ -17,8 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.LinearRegexCompiler;
+import org.chancery.engine.expression.FeelExpression;
 import org.chancery.engine.value.CaseValues;
 
 /**
@@ -104,7 +107,7 @@ public record FormSchema(String id, List<FormField> fields) {
         if (id.isEmpty()) {
             throw new MalformedException("form.no-id", "");
         }
-        List<FormField> fields = parseFields(root.path("components"));
+        List<FormField> fields = parseFields(root.path("components"), List.of());
         Set<String> keys = new HashSet<>();
         for (FormField field : fields) {
             if (!keys.add(field.key())) {
@@ -132,27 +135,31 @@ public record FormSchema(String id, List<FormField> fields) {
         }
     }
 
-    private static List<FormField> parseFields(JsonNode components) throws MalformedException {
+    private static List<FormField> parseFields(JsonNode components, List<JsonNode> groups) throws MalformedException {
         if (!components.isArray() && !components.isMissingNode()) {
             throw new MalformedException("form.components", "");
         }
         List<FormField> fields = new ArrayList<>();
         for (JsonNode component : components) {
             String type = component.path("type").asText();
+            List<JsonNode> path =
+                    Stream.concat(groups.stream(), Stream.of(component)).toList();
             if ("group".equals(type)) {
                 if (!component.path("path").asText("").isEmpty()) {
                     throw new MalformedException(
                             "form.group-path", component.path("path").asText());
                 }
-                fields.addAll(parseFields(component.path("components")));
+                fields.addAll(parseFields(component.path("components"), path));
             } else if (!STATIC.contains(type)) {
-                fields.add(parseField(type, component));
+                fields.add(parseField(type, component, path));
             }
         }
         return fields;
     }
 
-    private static FormField parseField(String type, JsonNode component) throws MalformedException {
+    /** @param path the enclosing groups and the component itself */
+    private static FormField parseField(String type, JsonNode component, List<JsonNode> path)
+            throws MalformedException {
         FormField.Kind kind = parseKind(type, component);
         String key =
                 component.path(kind == FormField.Kind.LIST ? "path" : "key").asText("");
@@ -177,7 +184,8 @@ public record FormSchema(String id, List<FormField> fields) {
         if (title && privacy.equals("personal")) {
             throw new MalformedException("form.personal-title", key);
         }
-        List<FormField> items = kind == FormField.Kind.LIST ? parseFields(component.path("components")) : List.of();
+        List<FormField> items =
+                kind == FormField.Kind.LIST ? parseFields(component.path("components"), List.of()) : List.of();
         String subject = parseSubject(key, kind, privacy, properties, items);
         if (privacy.equals("public")) {
             requireAllPublic(items);
@@ -194,7 +202,7 @@ public record FormSchema(String id, List<FormField> fields) {
                 properties.path("result").asBoolean(false),
                 check,
                 parseOptions(component),
-                parseConstraints(key, component, parseRequiredIf(key, properties)),
+                parseConstraints(key, component, parseRequiredIf(key, properties), parseHiddenIf(key, path)),
                 items);
     }
 
@@ -268,7 +276,11 @@ public record FormSchema(String id, List<FormField> fields) {
     }
 
     private static FormField.Constraints parseConstraints(
-            String key, JsonNode component, Optional<FormField.ChoiceCondition> requiredIf) throws MalformedException {
+            String key,
+            JsonNode component,
+            Optional<FormField.ChoiceCondition> requiredIf,
+            List<FeelExpression> hiddenIf)
+            throws MalformedException {
         JsonNode validate = component.path("validate");
         try {
             return new FormField.Constraints(
@@ -282,11 +294,25 @@ public record FormSchema(String id, List<FormField> fields) {
                                     .orElseThrow(() -> new PatternSyntaxException("too complex"))),
                     parseNumber(validate.path("min")),
                     parseNumber(validate.path("max")),
-                    parseLength(component.path("decimalDigits")));
+                    parseLength(component.path("decimalDigits")),
+                    validate.path("validationType").asText(),
+                    hiddenIf);
         } catch (PatternSyntaxException e) {
             throw new MalformedException("form.pattern", key);
         } catch (NumberFormatException e) {
             throw new MalformedException("form.bound", key);
+        }
+    }
+
+    private static List<FeelExpression> parseHiddenIf(String key, List<JsonNode> path) throws MalformedException {
+        try {
+            return path.stream()
+                    .map(component -> component.at("/conditional/hide").asText())
+                    .filter(condition -> condition.startsWith("="))
+                    .map(condition -> FeelExpression.parse(condition.substring(1)))
+                    .toList();
+        } catch (EngineException.NotPermitted e) {
+            throw new MalformedException("form.hide", key);
         }
     }
 

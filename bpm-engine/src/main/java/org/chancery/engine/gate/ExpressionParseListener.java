@@ -47,6 +47,8 @@ final class ExpressionParseListener implements BpmnParseListener {
     private static void adapt(ActivityImpl activity) {
         activity.getActivities().forEach(ExpressionParseListener::adapt);
         if (activity.getIoMapping() != null) {
+            activity.setScope(true); // otherwise the inputs of an instance in a loop could not read its item
+
             activity.getIoMapping().getInputParameters().forEach(parameter -> adapt(parameter, "input"));
             activity.getIoMapping().getOutputParameters().forEach(parameter -> adapt(parameter, "output"));
         }

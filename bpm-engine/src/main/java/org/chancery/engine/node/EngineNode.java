@@ -37,6 +37,7 @@ import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LocalCheckerRegistry;
+import org.chancery.engine.documents.PrivateValueReader;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
@@ -220,7 +221,14 @@ public final class EngineNode implements Engine {
      * @param clock the local clock; nothing is reported overdue until it is also due by this clock
      */
     public static ConformanceReport checkConformance(Ledger ledger, Locale locale, InstantSource clock) {
-        return new OfflineConformanceCheck(ledger, locale, clock).report();
+        return new OfflineConformanceCheck(ledger, locale, clock).report(Optional.empty());
+    }
+
+    /** Like {@link #checkConformance}, but as an entitled witness: it also recomputes steps from withheld and personal values. */
+    public static ConformanceReport checkPremises(
+            Ledger ledger, SubjectKeyStore keys, Locale locale, InstantSource clock) {
+        return new OfflineConformanceCheck(ledger, locale, clock)
+                .report(Optional.of(new PrivateValueReader(keys)::read));
     }
 
     /** Creates a conformance checker for a witness that runs without an engine. */

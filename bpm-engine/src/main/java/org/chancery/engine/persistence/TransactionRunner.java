@@ -13,6 +13,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.gate.CommitRejectedException;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
+import org.chancery.engine.gate.ModelErrorClassifier;
 import org.chancery.engine.gate.RedactedException;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
@@ -175,6 +176,10 @@ public final class TransactionRunner {
             }
             if (cause instanceof OptimisticLockingException) {
                 return new EngineException.NotCurrent(thrown);
+            }
+            Optional<EngineException> modelError = ModelErrorClassifier.classify(cause);
+            if (modelError.isPresent()) {
+                return modelError.get();
             }
             if (cause instanceof SuspendedEntityInteractionException) {
                 return new EngineException.NotPermitted("case.suspended", Map.of());

@@ -16,9 +16,14 @@ import org.chancery.engine.ConformanceReport.Kind;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.CheckerFindingFormatter;
+import org.chancery.engine.conformance.DisclosedValues;
 import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.conformance.ModelFileSource;
 import org.chancery.engine.gate.AppliedLeafSet;
+import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /** Checks the conformance of a whole ledger without a running node. Models come from replaying the ledger. */
@@ -27,6 +32,11 @@ public final class OfflineConformanceCheck {
     private final Ledger ledger;
     private final CheckerFindingFormatter messages;
     private final InstantSource clock;
+
+    /** Opens the private values of records, in ledger order. */
+    public interface Discloser {
+        DisclosedValues read(Leaf leaf, PrivatePart part, ModelFileSource files);
+    }
 
     /**
      * @param locale the language of the findings: Chinese, otherwise English
@@ -38,13 +48,29 @@ public final class OfflineConformanceCheck {
         this.messages = new CheckerFindingFormatter(locale);
     }
 
-    /** @throws LedgerDivergenceException if the ledger cannot be replayed */
-    public ConformanceReport report() {
+    /**
+     * @param discloser present to check premises too, as an entitled witness
+     * @throws LedgerDivergenceException if the ledger cannot be replayed
+     */
+    public ConformanceReport report(Optional<Discloser> discloser) {
         long size = ledger.head().size();
-        Map<String, byte[]> models = loadModels(size);
-        LedgerConformance checker = new LedgerConformance(hash -> Optional.ofNullable(models.get(hash)), clock);
-        for (long leaf = 0; leaf < size; leaf++) {
-            checker.read(leaf, ledger.leaf(leaf).publicPart());
+        Map<String, byte[]> models;
+        GatedSchema schema;
+        try (RebuiltDatabase rebuilt = RebuiltDatabase.of(ledger, AppliedLeafSet.allBelow(size))) {
+            models = loadModels(rebuilt);
+            schema = rebuilt.schema();
+        }
+        ModelFileSource files = hash -> Optional.ofNullable(models.get(hash));
+        LedgerConformance checker = new LedgerConformance(files, clock);
+        for (long index = 0; index < size; index++) {
+            Leaf leaf = ledger.leaf(index);
+            checker.read(
+                    index,
+                    leaf.publicPart(),
+                    discloser
+                            .filter(entitled -> leaf.privatePart().length > 0)
+                            .map(entitled -> entitled.read(leaf, LeafImageDecoder.decrypt(ledger, schema, leaf), files))
+                            .orElse(DisclosedValues.NONE));
         }
         List<CaseConformance> cases = checker.allResults();
         return new ConformanceReport(
@@ -53,6 +79,10 @@ public final class OfflineConformanceCheck {
                 cases.stream().filter(one -> one.ended().isPresent()).count(),
                 cases.stream()
                         .filter(one -> one.verdict() == CaseConformance.Verdict.CONFORMANT)
+                        .count(),
+                cases.stream()
+                        .flatMap(one -> one.premises().stream())
+                        .filter(premise -> premise.code().equals("withheld"))
                         .count(),
                 Stream.concat(checker.unreadable().stream(), cases.stream().flatMap(one -> one.findings().stream()))
                         .filter(finding -> finding.kind() != CheckerFinding.Kind.PROPOSED)
@@ -70,10 +100,9 @@ public final class OfflineConformanceCheck {
     }
 
     /** Returns the files of all deployments by SHA-256 (base64url). */
-    private Map<String, byte[]> loadModels(long size) {
+    private static Map<String, byte[]> loadModels(RebuiltDatabase rebuilt) {
         Map<String, byte[]> models = new HashMap<>();
-        try (RebuiltDatabase rebuilt = RebuiltDatabase.of(ledger, AppliedLeafSet.allBelow(size));
-                PreparedStatement query = rebuilt.connection()
+        try (PreparedStatement query = rebuilt.connection()
                         .prepareStatement("select BYTES_ from ACT_GE_BYTEARRAY where DEPLOYMENT_ID_ is not null");
                 ResultSet files = query.executeQuery()) {
             while (files.next()) {

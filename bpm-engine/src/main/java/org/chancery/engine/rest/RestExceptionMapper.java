@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
+import org.chancery.engine.gate.ModelErrorClassifier;
 import org.chancery.engine.gate.RedactedException;
 import org.glassfish.jersey.message.internal.HeaderValueException;
 import org.operaton.bpm.engine.OptimisticLockingException;
@@ -71,6 +72,10 @@ public final class RestExceptionMapper implements ExceptionMapper<Throwable> {
             }
             if (cause instanceof OptimisticLockingException) {
                 return Optional.of(new EngineException.NotCurrent(cause));
+            }
+            Optional<EngineException> modelError = ModelErrorClassifier.classify(cause);
+            if (modelError.isPresent()) {
+                return modelError;
             }
             if (cause instanceof RedactedException) {
                 return Optional.of(EngineException.Failed.ofServiceTask(cause));

@@ -192,7 +192,14 @@ public final class DefaultUserTaskService implements UserTaskService {
         UserTaskPermissions permissions = UserTaskPermissions.of(task, actor);
         permissions.requireNotExcluded(permissions.requireWorkScope());
         FormSchema form = form(task);
-        Map<String, Object> values = input.validate(form, entered);
+        Map<String, Object> shown = form.fields().stream()
+                        .allMatch(field ->
+                                field.readOnly() || field.limits().hiddenIf().isEmpty())
+                ? Map.of()
+                : caseOf(connection, task)
+                        .map(file -> formValues(connection, task, form, file))
+                        .orElse(Map.of());
+        Map<String, Object> values = input.validate(form, entered, shown);
         if (task.getAssignee() == null) {
             engine.getTaskService().claim(taskId, actor.personId());
         } else if (permissions.isAssignee() && !permissions.assignment().isAssignedTo(actor)) {

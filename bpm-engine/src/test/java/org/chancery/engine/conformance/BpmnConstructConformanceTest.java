@@ -117,7 +117,7 @@ class BpmnConstructConformanceTest {
     }
 
     @Test
-    void withheldFactsAreNeverReportedAsConformant() throws IOException {
+    void withheldFactsAreListedAsPremises() throws IOException {
         fixture.deploy("sealed.bpmn", ProcessModelBuilder.of("sealed", "", """
                 start s
                 exclusive g
@@ -130,8 +130,8 @@ class BpmnConstructConformanceTest {
         List<Leaf> before = fixture.leaves();
         CaseConformance result =
                 checkLastCase(fixture, before, new RecordForger(fixture.run("sealed", Map.of("x", 3))).toBytes());
-        assertThat(result.verdict()).isEqualTo(CaseConformance.Verdict.NOT_JUDGED);
-        assertThat(result.unchecked()).singleElement().satisfies(finding -> {
+        assertThat(result.verdict()).isEqualTo(CaseConformance.Verdict.CONFORMANT);
+        assertThat(result.premises()).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("withheld");
             assertThat(finding.element()).isEqualTo("g");
             assertThat(finding.details()).containsEntry("facts", "x");

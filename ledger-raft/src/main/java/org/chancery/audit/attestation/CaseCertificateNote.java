@@ -41,7 +41,7 @@ import org.chancery.ledger.verify.VerifierKey;
  * when it {@code ended}, and the {@code verdict} ({@code followed}, {@code recorded}, {@code deviated},
  * {@code not-judged}). The findings are in {@code deviations}, {@code recorded} (omitted if empty) and
  * {@code notJudged}, each with {@code leaf}, {@code step}, {@code element}, {@code code}, {@code details} and an
- * English {@code reason}.
+ * English {@code reason}. The optional {@code premises} have the same form and do not affect the verdict.
  *
  * <p>A {@code .certificate} file holds the certificates of several witnesses, separated by empty lines.
  *
@@ -64,6 +64,7 @@ public record CaseCertificateNote(
 
     private static final String RECORDED = "recorded";
     private static final String UNCHECKED = "notJudged";
+    private static final String PREMISES = "premises";
 
     /** The first line of every certificate and certificate file. */
     private static final String FIRST_LINE = "chancery case certificate v1";
@@ -76,7 +77,7 @@ public record CaseCertificateNote(
     /**
      * One finding.
      *
-     * @param kind {@code deviations}, {@code recorded} or {@code notJudged}
+     * @param kind {@code deviations}, {@code recorded}, {@code notJudged} or {@code premises}
      * @param step zero-based index of the transition in the entry; -1 for the entry as a whole
      * @param details the finding's string-valued {@code details}
      * @param reason the signed English text
@@ -183,7 +184,7 @@ public record CaseCertificateNote(
         }
         Hash root = CanonicalParser.hash(text(json, "root")).orElseThrow();
         List<Finding> findings = new ArrayList<>();
-        for (String kind : List.of(DEVIATIONS, RECORDED, UNCHECKED)) {
+        for (String kind : List.of(DEVIATIONS, RECORDED, UNCHECKED, PREMISES)) {
             for (Object one : (List<?>) json.getOrDefault(kind, List.of())) {
                 findings.add(parseFinding(kind, (Map<?, ?>) one));
             }
@@ -277,7 +278,7 @@ public record CaseCertificateNote(
     public boolean isInconsistent() {
         List<Finding> deviations = findingsOfKind(DEVIATIONS);
         return switch (verdict) {
-            case FOLLOWED -> !findings.isEmpty();
+            case FOLLOWED -> findings.size() > findingsOfKind(PREMISES).size();
             case RECORDED -> deviations.isEmpty() || !findingsOfKind(UNCHECKED).isEmpty() || !areRecorded(deviations);
             case DEVIATED, NOT_JUDGED -> false;
         };

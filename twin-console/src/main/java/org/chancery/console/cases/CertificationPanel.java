@@ -4,15 +4,20 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.chancery.audit.StructuredMessage;
 import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.StructuredMessageParagraph;
+import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseCertificationService;
 
@@ -22,11 +27,13 @@ class CertificationPanel extends Div {
     private final transient DateTimeFormats time;
 
     private final Div findings = Widgets.box("findings");
+    private final NativeDetails premises = new NativeDetails();
     private final transient List<DeviationItem> items = new ArrayList<>();
 
     CertificationPanel(DateTimeFormats time) {
         this.time = time;
         addClassName("seal");
+        add(Widgets.styled(premises, "premises"));
     }
 
     void show(String number, CaseCertificationService.Certification certification, DeviationItem.Context context) {
@@ -39,21 +46,34 @@ class CertificationPanel extends Div {
         if (!status.signatures().isEmpty()) {
             components.add(certificateLink(number));
         }
-        getChildren().filter(child -> child != findings).toList().forEach(this::remove);
+        getChildren()
+                .filter(child -> child != findings && child != premises)
+                .toList()
+                .forEach(this::remove);
         for (int i = 0; i < components.size(); i++) {
             addComponentAtIndex(i, components.get(i));
         }
         if (certification.findings().isEmpty()) {
             remove(findings);
         } else if (findings.getParent().isEmpty()) {
-            add(findings);
+            addComponentAtIndex(components.size(), findings);
         }
         showFindings(certification.findings(), context);
+        showPremises(certification.premises(), context.names());
         if (!certification
                 .witnesses()
                 .isEmpty()) { // last, so that new signatures do not move a field while the user is typing
             add(new CaseWitnessTable(certification.witnesses(), time));
         }
+    }
+
+    private void showPremises(List<Map<String, StructuredMessage>> messages, TermNameResolver names) {
+        String language = getLocale().getLanguage().equals("en") ? "en" : "zh";
+        Div list = new Div(Widgets.styled(new Paragraph(t("seal.premises.text")), "hint"));
+        messages.forEach(message -> list.add(new StructuredMessageParagraph(message.get(language), names)));
+        premises.setSummaryText(t("seal.premises", messages.size()));
+        premises.setContent(list);
+        premises.setVisible(!messages.isEmpty());
     }
 
     /** Leaves unchanged items in place, because the user may be typing in one. */

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.chancery.console.shell.Widgets;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -20,7 +21,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record FieldValueFormatter(Map<String, String> texts, Function<String, String> messages) {
 
-    private static final JsonMapper JSON = JsonMapper.shared();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
     /** Matches monetary amounts by their two decimals; numbers without decimals are often identifiers. */
     private static final Pattern AMOUNT = Pattern.compile("-?\\d{4,15}\\.\\d{2}");
 
