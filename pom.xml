@@ -57,6 +57,7 @@
     <jts.version>1.20.0</jts.version>
     <kie.version>10.2.0</kie.version>
     <re2j.version>1.8</re2j.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <springdoc.version>3.1.0</springdoc.version>
     <archunit.version>1.5.0</archunit.version>

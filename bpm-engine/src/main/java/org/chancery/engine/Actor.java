@@ -14,7 +14,10 @@ import java.util.stream.Stream;
  */
 public record Actor(String personId, String organisation, Set<Role> roles, Set<String> groups) {
 
-    /** The applicant of every case opened ex officio. No account can assume this identity. */
+    /** Replaces the applicant's id in a case that a message, signal or timer has opened. No account has this id. */
+    public static final String NO_APPLICANT = "(ex officio)";
+
+    /** The applicant of every case that the city twin opens. No account can assume this identity. */
     public static final Actor TWIN = new Actor("twin", "city", Set.of(Role.CITY_OPERATOR), Set.of("city-worker"));
 
     /** A system-wide role. Responsibilities within a case come from groups, not from roles. */

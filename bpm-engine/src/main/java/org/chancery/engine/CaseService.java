@@ -98,7 +98,9 @@ public interface CaseService {
         GRANTED,
         GRANTED_IN_PART,
         REFUSED,
-        WITHDRAWN
+        WITHDRAWN,
+        /** Cut short by a terminate end event or an interrupting event, without a decision. */
+        TERMINATED
     }
 
     /**

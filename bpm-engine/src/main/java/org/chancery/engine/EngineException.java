@@ -189,10 +189,5 @@ public abstract sealed class EngineException extends RuntimeException {
         public static Failed ofServiceTask(Throwable cause) {
             return new Failed(cause, "service-task-failed");
         }
-
-        /** The command's changes exceed the maximum size of a ledger record. Retrying cannot succeed. */
-        public static Failed tooLarge(Throwable cause) {
-            return new Failed(cause, "record-too-large");
-        }
     }
 }

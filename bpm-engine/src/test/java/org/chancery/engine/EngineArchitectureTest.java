@@ -121,6 +121,7 @@ class EngineArchitectureTest {
                             "camundajar.impl.scala..",
                             "camundajar.impl.fastparse..",
                             "javax.xml..",
+                            "com.cronutils..",
                             "com.fasterxml.jackson..")
                     .or(type(AnchorVerifier.class)));
 

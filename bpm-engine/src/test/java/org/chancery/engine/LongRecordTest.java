@@ -67,7 +67,7 @@ class LongRecordTest {
             engine.tasks()
                     .complete(AMR_LI, engine.tasks().inbox(AMR_LI).getFirst().id(), Map.of("about", "县"));
             Receipt latest = engine.cases().latestStatus(submitted).orElseThrow();
-            assertThat(latest.text()).contains("\"transitionsHash\"").doesNotContain("\"visit\"");
+            assertThat(latest.text()).contains("\"transitionsDeflated\"").doesNotContain("\"visit\"");
             CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(ledger.logKey())));
             ReceiptVerdict.Valid later = (ReceiptVerdict.Valid) verifier.verify(utf8(latest));
             assertThat(verifier.verify(utf8(engine.ledger().receipt(submitted)), List.of(later)))

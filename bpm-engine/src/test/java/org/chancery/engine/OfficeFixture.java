@@ -1,5 +1,8 @@
 package org.chancery.engine;
 
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -174,13 +177,7 @@ public final class OfficeFixture implements AutoCloseable {
 
     /** Returns the case's name in public records. */
     public String pseudonym(String number) {
-        return node.cases().auditTrail(UngatedEngineFixture.AUDITOR, number).stream()
-                .map(step -> JsonCodec.parseRecord(ledger.leaf(step.leaf()))
-                        .path("case")
-                        .asText())
-                .filter(name -> !name.isEmpty())
-                .findFirst()
-                .orElseThrow();
+        String root = rootId(number); return new TransactionRunner((ProcessEngineConfigurationImpl) node.processEngine().getProcessEngineConfiguration()).run(connection -> new CaseLeafRepository(connection).pseudonym(root)).orElseThrow();
     }
 
     @Override

@@ -25,12 +25,15 @@ public final class ServiceSuspensionRepository {
      * @throws NotPermitted if the service is suspended
      */
     public static void requireNotSuspended(ShardContext shard, TransactionRunner transactions, String service) {
-        boolean suspended = shard.isMain()
-                ? transactions.run(connection -> isSuspended(connection, service))
-                : shard.replicas().main().read(connection -> isSuspended(connection, service));
-        if (suspended) {
+        if (isSuspended(shard, transactions, service)) {
             throw new NotPermitted("case.service-suspended", Map.of());
         }
+    }
+
+    public static boolean isSuspended(ShardContext shard, TransactionRunner transactions, String service) {
+        return shard.isMain()
+                ? transactions.run(connection -> isSuspended(connection, service))
+                : shard.replicas().main().read(connection -> isSuspended(connection, service));
     }
 
     static boolean isSuspended(Connection connection, String service) {

@@ -94,7 +94,7 @@ public final class CaseAccessPolicy {
     /** Returns the visibility without the personal fields granted by open tasks, which are slow to determine. */
     public Optional<Visibility> baseVisibility(Actor actor, CaseEntity file, CaseRepository cases) {
         boolean own = actor.personId().equals(file.applicant());
-        if (own || canSeeAllCases(actor) || actor.hasRole(Role.CITY_OPERATOR) && file.isExOfficio()) {
+        if (own || canSeeAllCases(actor) || actor.hasRole(Role.CITY_OPERATOR) && file.isOpenedByTwin()) {
             return Optional.of(
                     new Visibility(own, Set.of(), Optional.empty(), own ? internalFindings(file) : Set.of()));
         }

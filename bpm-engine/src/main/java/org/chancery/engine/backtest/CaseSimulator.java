@@ -99,13 +99,14 @@ final class CaseSimulator {
         return starts.getFirst();
     }
 
-    private void spawnToken(ProcessNode to, SimulationToken scope) {
+    private SimulationToken spawnToken(ProcessNode to, SimulationToken scope) {
         evaluator.consumeBudget(1 + scope.children.size(), to.id());
         if (scope.children.size() > MAX_TOKENS) {
             throw new UndecidedException(Reason.STUCK, to.id());
         }
         SimulationToken token = new SimulationToken(to, scope);
         scheduler.scheduleFirst(token, () -> arrive(token));
+        return token;
     }
 
     private void arrive(SimulationToken token) {
@@ -203,7 +204,6 @@ final class CaseSimulator {
         scheduler.scheduleFirst(token, () -> complete(token));
     }
 
-    /** Joins like the engine, which counts tokens regardless of their incoming flows. */
     private void joinParallel(SimulationToken token) {
         token.joining = true;
         if (tokensAtJoin(token).size() >= token.node.incoming().size()) {
@@ -236,6 +236,10 @@ final class CaseSimulator {
     }
 
     private void merge(SimulationToken token) {
+        List<SimulationToken> waiting = tokensAtJoin(token);
+        if (waiting.stream().map(other -> other.via).distinct().count() < waiting.size()) {
+            throw new UndecidedException(Reason.NOT_INTERPRETED, token.node.id()); // two tokens on one flow
+        }
         tokensAtJoin(token).stream().filter(other -> other != token).forEach(SimulationToken::remove);
         complete(token);
     }
@@ -261,10 +265,10 @@ final class CaseSimulator {
             if (SimulationResult.isChoice(node)) {
                 outcome.branches.merge(flow.id(), 1, Integer::sum);
             }
-            spawnToken(plan.node(flow.target()), scope);
+            spawnToken(plan.node(flow.target()), scope).via = flow.id();
         }
         if (scope.children.isEmpty()) {
-            scheduler.scheduleFirst(scope, scope == root ? this::end : () -> complete(scope));
+            scheduler.scheduleFirst(scope, scope == root ? () -> end(node) : () -> complete(scope));
         }
     }
 
@@ -326,12 +330,12 @@ final class CaseSimulator {
         scheduler.reschedule(SlaPolicy.STATUTORY_DUE, dates.statutory());
     }
 
-    /** Ends the case. If the model set no outcome, the application counts as granted. */
-    private void end() {
+    /** Ends the case. If the model set no outcome, only a regular end counts as granted. */
+    private void end(ProcessNode last) {
         root.remove();
         outcome.ended = Optional.of(scheduler.now());
         if (!new StepEffect.StatusSet(outcome.status).isOutcome()) {
-            outcome.status = Status.GRANTED;
+            outcome.status = plan.model().isRegularEnd(last) ? Status.GRANTED : Status.TERMINATED;
         }
     }
 }

@@ -17,6 +17,8 @@ final class SimulationToken {
     int occurrence;
     /** True while it waits for other tokens at a gateway. */
     boolean joining;
+    /** The flow on which it arrived, if any. */
+    String via = "";
 
     private boolean removed;
 

@@ -80,16 +80,15 @@ final class AuditTrailReader {
             ParsedRecord parsed = new ParsedRecord(leaf, decryptor);
             String actor = parsed.privatePart().flatMap(PrivatePart::actor).orElse("");
             CachedRecord record = new CachedRecord(parsed.transitions(), parsed.withheld(), actor);
-            cache.put(index, record, sourceLength(leaf, parsed.privatePart()));
+            cache.put(index, record, sourceLength(leaf, parsed));
             return record;
         });
     }
 
     /** Returns the size in bytes of the data from which a record's transitions are parsed. */
-    private static long sourceLength(Leaf leaf, Optional<PrivatePart> part) {
-        return leaf.publicPart().length
-                + part.map(found -> (long) found.details().length + found.withheld().length)
-                        .orElse(0L);
+    private static long sourceLength(Leaf leaf, ParsedRecord record) {
+        return (record.isOversized() ? ParsedRecord.MAX_INFLATED_BYTES : leaf.publicPart().length)
+                + record.privatePart().map(part -> part.withheld().length).orElse(0);
     }
 
     /** Replaces commitments, which belong in receipts, with the assigned names, including public variables. */

@@ -3,11 +3,14 @@ package org.chancery.engine.cases;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Map;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseExtension;
@@ -16,13 +19,13 @@ import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.sla.CaseSlaClock;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
+import org.operaton.bpm.engine.impl.bpmn.behavior.BoundaryEventActivityBehavior;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.impl.pvm.PvmScope;
+import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
 
-/**
- * Synchronises {@code CH_CASE} with the root process instance. Prevents users from starting an instance without a case,
- * which would have no applicant, permissions or audit trail.
- */
+/** Notifies modules when the root process instance of a case starts, and closes the case when it ends. */
 public final class CaseLifecycleListener implements ExecutionListener {
 
     private final Clock clock;
@@ -37,27 +40,13 @@ public final class CaseLifecycleListener implements ExecutionListener {
             return; // a called process belongs to its caller's case
         }
         CaseRepository cases = new CaseRepository(TransactionRunner.connection(Context.getCommandContext()));
-        Optional<CaseEntity> caseEntity =
-                Optional.ofNullable(instance.getProcessBusinessKey()).flatMap(cases::findByNumber);
-        if (EVENTNAME_START.equals(execution.getEventName())) {
-            onStart(cases, caseEntity, instance);
-        } else {
-            caseEntity
-                    .filter(found -> found.rootId().equals(instance.getProcessInstanceId()))
-                    .ifPresent(found -> onEnd(cases, found, instance));
-        }
-    }
-
-    private void onStart(CaseRepository cases, Optional<CaseEntity> caseEntity, ExecutionEntity instance) {
-        Optional<CaseEntity> starting =
-                caseEntity.filter(found -> found.rootId().isEmpty());
-        if (starting.isPresent()) {
-            cases.updateRootId(starting.get().number(), instance.getProcessInstanceId());
-            CaseExtension.installed()
-                    .forEach(module -> module.onCaseStarted(starting.get().number(), clock));
-        } else if (caseEntity.isPresent() || ActorContext.current().isPresent()) {
-            throw new EngineException.NotPermitted("case.start-by-application", Map.of());
-        }
+        cases.findByRoot(instance.getProcessInstanceId()).ifPresent(found -> {
+            if (EVENTNAME_START.equals(execution.getEventName())) {
+                CaseExtension.installed().forEach(module -> module.onCaseStarted(found.number(), clock));
+            } else {
+                onEnd(cases, found, instance);
+            }
+        });
     }
 
     private void onEnd(CaseRepository cases, CaseEntity caseEntity, ExecutionEntity instance) {
@@ -73,27 +62,45 @@ public final class CaseLifecycleListener implements ExecutionListener {
         }
     }
 
-    /** Returns the final status. Without an explicit outcome it is granted, or withdrawn if it was cancelled. */
+    /** Returns the final status. Without an explicit outcome, only a case that ran to a regular end is granted. */
     private static Status endStatus(CaseEntity caseEntity, ExecutionEntity instance) {
         boolean hasOutcome = caseEntity.status() != Status.OPEN && caseEntity.status() != Status.SUPPLEMENT_ASKED;
         if (hasOutcome) {
             return caseEntity.status();
         }
-        return instance.getDeleteReason() == null ? Status.GRANTED : Status.WITHDRAWN;
+        if (instance.getDeleteReason() != null) {
+            return Status.WITHDRAWN;
+        }
+        return isRegularEnd(instance.getActivity()) ? Status.GRANTED : Status.TERMINATED;
     }
 
-    /**
-     * Finds the case number of an execution, including in called processes. The business key is used only while the
-     * root process is starting and not yet linked; in a called process, the model controls it.
-     */
+    /** Returns whether the last step aborts nothing, and a path without an interrupting event leads to it. */
+    private static boolean isRegularEnd(ActivityImpl last) {
+        Set<PvmScope> seen = new HashSet<>();
+        Deque<PvmScope> open = new ArrayDeque<>(Stream.ofNullable(last).toList());
+        while (!open.isEmpty()) {
+            if (!(open.pop() instanceof ActivityImpl step)) {
+                return true;
+            }
+            boolean aborts = switch (step.getActivityStartBehavior()) {
+                case INTERRUPT_FLOW_SCOPE, INTERRUPT_EVENT_SCOPE -> true;
+                case CANCEL_EVENT_SCOPE -> step.getActivityBehavior() instanceof BoundaryEventActivityBehavior;
+                default -> false;
+            };
+            if (!aborts && seen.add(step)) {
+                step.getIncomingTransitions().forEach(flow -> open.add(flow.getSource()));
+                if (step.getIncomingTransitions().isEmpty()) {
+                    open.add(Objects.requireNonNullElse(step.getEventScope(), step.getFlowScope()));
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Finds the case number of an execution, including in called processes. */
     public static Optional<String> findCaseNumber(DelegateExecution execution) {
         String root = ((ExecutionEntity) execution).getRootProcessInstanceId();
         CaseRepository cases = new CaseRepository(TransactionRunner.connection(Context.getCommandContext()));
-        return cases.findByRoot(root)
-                .or(() -> Optional.ofNullable(execution.getProcessBusinessKey())
-                        .filter(key -> root.equals(execution.getProcessInstanceId()))
-                        .flatMap(cases::findByNumber)
-                        .filter(caseEntity -> caseEntity.rootId().isEmpty()))
-                .map(CaseEntity::number);
+        return cases.findByRoot(root).map(CaseEntity::number);
     }
 }

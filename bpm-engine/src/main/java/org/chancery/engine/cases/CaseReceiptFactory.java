@@ -89,15 +89,11 @@ final class CaseReceiptFactory {
 
     /**
      * Returns whether a record may contain the case's status. In a multi-case record, each transition identifies its
-     * own case. A record with no public transitions could contain any status, so it matches and its recipient sees that
-     * the status is unknown.
+     * own case.
      */
     static boolean mayContainStatus(Leaf leaf, String pseudonym) {
-        ParsedRecord record = new ParsedRecord(leaf);
-        if (record.isOversized() && record.publicTransitions().findAny().isEmpty()) {
-            return true;
-        }
-        return record.publicTransitions()
+        return new ParsedRecord(leaf)
+                .publicTransitions()
                 .filter(transition -> transition.type().equals("status"))
                 .anyMatch(transition -> transition.inherited("case").equals(pseudonym));
     }

@@ -136,7 +136,7 @@ public final class CaseStarter {
                 .process(definition.getId())
                 .startForm()
                 .map(form -> models.files().form(definition.getId(), form))
-                .orElseThrow(() -> new EngineException.NotFound("service", definition.getKey()));
+                .orElseThrow(() -> new NotPermitted("case.no-start-form", Map.of("service", definition.getKey())));
     }
 
     private String submit(

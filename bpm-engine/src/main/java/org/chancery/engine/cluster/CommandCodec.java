@@ -159,7 +159,7 @@ final class CommandCodec {
         RuntimeException remote = new IllegalStateException("on the leader; see its log for details");
         return switch (code) {
             case "service-task-failed" -> EngineException.Failed.ofServiceTask(remote);
-            case "record-too-large" -> EngineException.Failed.tooLarge(remote);
+
             default -> new EngineException.Failed(String.valueOf(remote.getMessage()), remote);
         };
     }

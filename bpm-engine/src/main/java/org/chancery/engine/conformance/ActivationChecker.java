@@ -115,15 +115,10 @@ final class ActivationChecker {
             Instant since,
             ReplayScope scope,
             Map<String, EventOccurrences> occurrences) {
-        int occurrence = occurrences
-                .merge(
-                        node.id(),
-                        EventOccurrences.NEVER.increment(step.timerStart()),
-                        (before, now) -> before.increment(now.last()))
-                .count();
-        boolean allowed = timers.canOccur(event, scope, occurrence);
+        EventOccurrences before = occurrences.getOrDefault(node.id(), EventOccurrences.NEVER);
+        boolean allowed = before.count() == 0 || timers.canOccur(event, since, scope, before);
         if (allowed) {
-            timers.check(step, event, since, scope, occurrence);
+            occurrences.put(node.id(), timers.check(step, event, since, scope, before));
         }
         return allowed;
     }
@@ -166,7 +161,7 @@ final class ActivationChecker {
     private void recordOccurrence(ProcessNode event, ReplayScope.AwaitedEvent before, ReplayScope scope) {
         ProcessNode timer =
                 event.is(Kind.EVENT_SUBPROCESS) ? scope.model.startEvent(event).orElse(event) : event;
-        timers.recordOccurrence(timer, before.since(), scope, 1);
+        timers.recordOccurrence(timer, before.since(), scope, EventOccurrences.NEVER);
     }
 
     /** A completed subprocess may run its own compensation event subprocess once. */

@@ -60,7 +60,7 @@ final class CaseReplayer {
         this.feel = feel;
         this.deployments = deployments;
         findings = new FindingCollector(caseName);
-        timers = new EventTimingChecker(feel, findings);
+        timers = new EventTimingChecker(state, feel, findings);
         assignments = new TaskAuthorizationChecker(state, findings);
         erasures = new ErasureChecker(state, findings);
         slaClock = new SlaConformanceChecker(state, findings);
@@ -321,6 +321,11 @@ final class CaseReplayer {
         String tag = step.instance().isEmpty() ? "passed " + step.leaf() + " " + step.number() : step.instance();
         ReplayedActivity activity = new ReplayedActivity(tag, node.get(), scope, body, cause.via(), cause.since());
         activity.awaitingChild = cause.enclosing();
+        timers.setTimers(activity);
+        if (scope.owner.isEmpty() && node.get().is(Kind.START) && !node.get().isTriggeredBy(ProcessNode.Trigger.NONE)) {
+            state.applicant = ""; // whoever sends the event does not apply for anything
+            deployments.deployedAt(scope.ref, step).ifPresent(since -> timers.check(step, node.get(), since, scope));
+        }
         if (scope.model.isInterrupting(node.get())) {
             recordState.allowSiblingCancellation(activity);
         }

@@ -1,5 +1,6 @@
 package org.chancery.engine.conformance;
 
+import com.cronutils.parser.CronParser;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
@@ -71,7 +72,7 @@ final class CheckerRulesDigest {
 
     /** Returns the libraries' file names, which include their versions. */
     private static List<String> libraries() {
-        return Stream.of(FeelEngineApi.class, Bpmn.class)
+        return Stream.of(FeelEngineApi.class, Bpmn.class, CronParser.class)
                 .map(type -> Optional.ofNullable(type.getProtectionDomain().getCodeSource())
                         .map(CodeSource::getLocation)
                         .map(URL::toString)

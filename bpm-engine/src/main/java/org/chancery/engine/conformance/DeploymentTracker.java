@@ -106,6 +106,14 @@ final class DeploymentTracker {
         return processes.isKnown(model, step) || assumed.isKnown(model, step);
     }
 
+    /** Returns the earliest time at which a process's start timer can have been set, before its record was made. */
+    Optional<Instant> deployedAt(ModelRef model, RecordStep step) {
+        return processes
+                .find(model)
+                .filter(position -> position.isBefore(step))
+                .map(position -> position.at().minus(GRACE_PERIOD));
+    }
+
     boolean isKnownDecision(ModelRef decision, RecordStep step) {
         return decisions.isKnown(decision, step);
     }

@@ -7,12 +7,9 @@ import java.time.Instant;
  *
  * @param count the number of occurrences
  * @param last the time of the latest one
+ * @param due the earliest time at which the latest one can have been due
  */
-record EventOccurrences(int count, Instant last) {
+record EventOccurrences(int count, Instant last, Instant due) {
 
-    static final EventOccurrences NEVER = new EventOccurrences(0, Instant.MIN);
-
-    EventOccurrences increment(Instant at) {
-        return new EventOccurrences(count + 1, at);
-    }
+    static final EventOccurrences NEVER = new EventOccurrences(0, Instant.MIN, Instant.MIN);
 }

@@ -1,18 +1,17 @@
 package org.chancery.engine.conformance;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.Period;
 import java.time.ZoneOffset;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.conformance.ProcessNode.Trigger;
 
@@ -22,12 +21,15 @@ final class EventTimingChecker {
     /** A transition without its own time is within a second of its record's time, and so was its start. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-    private static final Pattern VARIABLE = Pattern.compile("[#$]\\{\\s*([A-Za-z_]\\w*)\\s*}");
+    /** The timers that the legal clock moves while they run. All others keep the value that they were set with. */
+    private static final Pattern DEADLINE = Pattern.compile("[#$]\\{\\s*(promisedDue|statutoryDue)\\s*}");
+    /** Upper bound for the time between scheduling a cycle's next occurrence and recording the current one. */
+    private static final Duration MAX_FIRING_TIME = Duration.ofMinutes(1);
 
     /** Upper bound for clock skew between cluster members. */
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
 
-    private static final Pattern REPEATED = Pattern.compile("R(\\d{0,9})/(.*)");
+    private final ReplayedCaseState state;
 
     private final FeelEvaluator feel;
     private final FindingCollector findings;
@@ -36,29 +38,64 @@ final class EventTimingChecker {
 
     private record Fired(ProcessNode timer, Instant due) {}
 
-    EventTimingChecker(FeelEvaluator feel, FindingCollector findings) {
+    /** Identifies a running timer within its scope. */
+    record TimerKey(String id, String expression, Instant since) {}
+
+    EventTimingChecker(ReplayedCaseState state, FeelEvaluator feel, FindingCollector findings) {
+        this.state = state;
         this.feel = feel;
         this.findings = findings;
     }
 
-    /** Checks that an event's timer was due or its condition was met. */
-    void check(RecordStep step, ProcessNode node, Instant since, ReplayScope scope) {
-        check(step, node, since, scope, 1);
+    /** Evaluates the computed timers that start with an activity, since their variables may change later. */
+    void setTimers(ReplayedActivity activity) {
+        ReplayScope scope = activity.scope;
+        List<ProcessNode> timers = activity.node.is(ProcessNode.Kind.START)
+                ? scope.model.children(scope.node).stream()
+                        .filter(node -> node.is(ProcessNode.Kind.EVENT_SUBPROCESS))
+                        .flatMap(node -> scope.model.startEvent(node).stream())
+                        .toList()
+                : scope.timersOf(activity.node);
+        boolean setByGateway = scope.model
+                .flow(activity.via)
+                .flatMap(flow -> scope.model.node(flow.source()))
+                .filter(source -> source.is(ProcessNode.Kind.EVENT_GATEWAY))
+                .isPresent();
+        for (ProcessNode timer : timers) {
+            String text = timer.event().detail();
+            if (text.contains("{") && !setByGateway && !DEADLINE.matcher(text).matches()) {
+                Set<Instant> running =
+                        scope.activities.stream().map(open -> open.since).collect(Collectors.toSet());
+                scope.timerValues
+                        .keySet()
+                        .removeIf(key -> key.id().equals(timer.id()) && !running.contains(key.since()));
+                scope.timerValues.put(new TimerKey(timer.id(), text, activity.since), evaluate(text, scope));
+            }
+        }
     }
 
-    /** @param occurrence the occurrence number, starting at 1 */
-    void check(RecordStep step, ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
-        findViolation(step, node, since, scope, occurrence)
-                .ifPresentOrElse(findings::add, () -> recordOccurrence(node, since, scope, occurrence));
+    /** Checks that an event's timer was due or its condition was met. */
+    void check(RecordStep step, ProcessNode node, Instant since, ReplayScope scope) {
+        check(step, node, since, scope, EventOccurrences.NEVER);
+    }
+
+    /** Checks a further occurrence, and returns the occurrences including it. */
+    EventOccurrences check(
+            RecordStep step, ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
+        findViolation(step, node, since, scope, before)
+                .ifPresentOrElse(findings::add, () -> recordOccurrence(node, since, scope, before));
+        return new EventOccurrences(
+                before.count() + 1,
+                step.timerStart(),
+                earliestDueDate(node, since, scope, before).orElse(before.due()));
     }
 
     /** Records a valid occurrence of an event. */
-    void recordOccurrence(ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
+    void recordOccurrence(ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
         if (node.isTriggeredBy(Trigger.TIMER)) {
-            possibleDueDates(node, since, scope, occurrence)
-                    .min(Comparator.naturalOrder())
+            earliestDueDate(node, since, scope, before)
                     .filter(due ->
-                            fired.filter(before -> !before.due().isBefore(due)).isEmpty())
+                            fired.filter(last -> !last.due().isBefore(due)).isEmpty())
                     .ifPresent(due -> fired = Optional.of(new Fired(node, due)));
         }
     }
@@ -72,39 +109,39 @@ final class EventTimingChecker {
                 });
     }
 
-    /** Returns whether a non-interrupting event may occur this often: a timer once, or up to its repeat count. */
-    boolean canOccur(ProcessNode node, ReplayScope scope, int occurrence) {
-        if (occurrence == 1 || !node.isTriggeredBy(Trigger.TIMER)) {
-            return true;
-        }
-        String text = definition(node, scope).orElse("R/");
-        Matcher repeated = REPEATED.matcher(text);
-        if (repeated.matches()) {
-            return repeated.group(1).isEmpty() || occurrence <= Integer.parseInt(repeated.group(1));
-        }
-        return !text.startsWith("P") && parseDueDate(text, Instant.EPOCH, 1).isEmpty();
+    /** Returns whether an event may still occur: anything may, except a timer that is known to be spent. */
+    boolean canOccur(ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
+        return definitions(node, since, scope).findAny().isEmpty()
+                || earliestDueDate(node, since, scope, before).isPresent();
     }
 
     /** Returns the finding for an event occurring at this step; empty if it was due or its condition was met. */
     Optional<CheckerFinding> findViolation(RecordStep step, ProcessNode node, Instant since, ReplayScope scope) {
-        return findViolation(step, node, since, scope, 1);
+        return findViolation(step, node, since, scope, EventOccurrences.NEVER);
     }
 
     private Optional<CheckerFinding> findViolation(
-            RecordStep step, ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
+            RecordStep step, ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
         if (node.isTriggeredBy(Trigger.TIMER)) {
-            return checkTimer(
-                    step, node, possibleDueDates(node, since, scope, occurrence).min(Comparator.naturalOrder()));
+            return checkTimer(step, node, since, scope, before);
         }
         return node.isTriggeredBy(Trigger.CONDITION)
                 ? node.event().condition().flatMap(condition -> checkCondition(step, node, condition, scope))
                 : Optional.empty();
     }
 
-    private Optional<CheckerFinding> checkTimer(RecordStep step, ProcessNode node, Optional<Instant> due) {
+    private Optional<CheckerFinding> checkTimer(
+            RecordStep step, ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
+        Optional<Instant> due = earliestDueDate(node, since, scope, before);
         if (due.isEmpty()) {
-            Set<String> facts = variable(node).map(Set::of).orElse(Set.of());
-            return Optional.of(findings.newUnchecked(step, node.id(), "timer", facts));
+            return Optional.of(
+                    canOccur(node, since, scope, before)
+                            ? findings.newUnchecked(
+                                    step,
+                                    node.id(),
+                                    "timer",
+                                    value(node, since, scope).missing())
+                            : findings.newDeviation(step, node.id(), "timer-spent", Map.of()));
         }
         return step.at().plus(TOLERANCE).isBefore(due.get())
                 ? Optional.of(tooEarly(step, node, due.get(), step.at()))
@@ -127,95 +164,63 @@ final class EventTimingChecker {
                 : Optional.empty();
     }
 
-    /** Returns the possible due dates. A timer running during a migration either retains its date or restarts. */
-    private static Stream<Instant> possibleDueDates(
-            ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
-        Stream<Instant> own = dueDate(node, since, scope, occurrence).stream();
-        return scope.migration
+    /** Returns the earliest time at which the next occurrence can be due; empty if there is none or it is unknown. */
+    private Optional<Instant> earliestDueDate(
+            ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
+        Instant after = before.count() == 0
+                ? since.minus(TOLERANCE)
+                : Collections.max(List.of(before.due(), before.last().minus(MAX_FIRING_TIME)));
+        return dueDates(node, since, scope, before, after).min(Comparator.naturalOrder());
+    }
+
+    /** Returns the time by which a timer must fire next; empty if it need not or public facts do not determine it. */
+    Optional<Instant> nextDueDate(ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
+        // the engine does not catch up on missed occurrences
+        Instant after = (before.count() == 0 ? since : before.last()).plus(TOLERANCE);
+        return dueDates(node, since, scope, before, after).max(Comparator.naturalOrder());
+    }
+
+    private Stream<Instant> dueDates(
+            ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before, Instant after) {
+        return definitions(node, since, scope)
+                .filter(timer -> timer.isCycle() || before.count() == 0)
+                .flatMap(timer -> timer.next(after).stream());
+    }
+
+    /** Returns the possible definitions. A timer running during a migration either retains its date or restarts. */
+    private Stream<TimerDefinition> definitions(ProcessNode node, Instant since, ReplayScope scope) {
+        Stream<TimerDefinition> migrated = scope.migration.stream()
                 .filter(migration -> since.isBefore(migration.at()))
-                .map(migration -> Stream.concat(
-                        Stream.concat(own, dueDate(node, migration.at(), scope, occurrence).stream()),
-                        Optional.ofNullable(migration.previousNodes().get(node.id()))
-                                .flatMap(oldNode -> dueDate(oldNode, since, scope, occurrence))
-                                .stream()))
-                .orElse(own);
+                .flatMap(migration -> Stream.concat(
+                        definition(node, migration.at(), scope),
+                        Stream.ofNullable(migration.previousNodes().get(node.id()))
+                                .flatMap(previous -> definition(previous, since, scope))));
+        return Stream.concat(definition(node, since, scope), migrated);
     }
 
-    /** Returns when a timer fires next; empty if it does not or public facts do not determine it. */
-    Optional<Instant> nextDueDate(ProcessNode node, Instant since, ReplayScope scope, EventOccurrences occurrences) {
-        if (occurrences.count() == 0) {
-            return possibleDueDates(node, since, scope, 1).max(Comparator.naturalOrder());
-        }
-        return dueDate(node, since, scope, occurrences.count() + 1)
-                // the engine does not catch up on missed occurrences
-                .flatMap(due -> due.isAfter(occurrences.last())
-                        ? Optional.of(due)
-                        : dueDate(node, occurrences.last(), scope, 1))
-                .filter(due -> lastDueDate(node, since, scope)
-                        .filter(end -> end.isBefore(due))
-                        .isEmpty());
+    private Stream<TimerDefinition> definition(ProcessNode node, Instant since, ReplayScope scope) {
+        return node.isTriggeredBy(Trigger.TIMER)
+                ? TimerDefinition.of(value(node, since, scope).value(), since.atZone(state.zone())).stream()
+                : Stream.empty();
     }
 
-    /** Returns the last due date of a timer with a repeat count; empty if it is unbounded. */
-    private static Optional<Instant> lastDueDate(ProcessNode node, Instant since, ReplayScope scope) {
-        return definition(node, scope)
-                .map(REPEATED::matcher)
-                .filter(repeated -> repeated.matches() && !repeated.group(1).isEmpty())
-                .flatMap(repeated -> parseDueDate(repeated.group(), since, Integer.parseInt(repeated.group(1))));
+    private ExpressionResult value(ProcessNode node, Instant since, ReplayScope scope) {
+        String text = node.event().detail();
+        return Optional.ofNullable(scope.timerValues.get(new TimerKey(node.id(), text, since)))
+                .orElseGet(() -> evaluate(text, scope));
+    }
+
+    private ExpressionResult evaluate(String text, ReplayScope scope) {
+        return text.contains("{")
+                ? feel.evaluate(new ModelExpression(text, ""), scope.evaluationFacts())
+                : ExpressionResult.of(text);
     }
 
     /** Returns the latest date among the recorded values, if any. */
     static Optional<Instant> latestDate(Collection<Object> values) {
         return values.stream()
-                .filter(String.class::isInstance)
-                .filter(text -> !((String) text).startsWith("P"))
-                .flatMap(text -> parseDueDate((String) text, Instant.EPOCH, 1).stream())
+                .flatMap(value -> TimerDefinition.of(value, Instant.EPOCH.atZone(ZoneOffset.UTC)).stream())
+                .flatMap(date -> date.next(Instant.EPOCH).stream())
                 .max(Comparator.naturalOrder());
-    }
-
-    private static Optional<Instant> dueDate(ProcessNode node, Instant since, ReplayScope scope, int occurrence) {
-        return definition(node, scope).flatMap(text -> parseDueDate(text, since, occurrence));
-    }
-
-    /** Returns the timer's definition; empty if it is not public. */
-    private static Optional<String> definition(ProcessNode node, ReplayScope scope) {
-        return variable(node).isEmpty()
-                ? Optional.of(node.event().detail())
-                : variable(node)
-                        .map(name -> scope.visibleFacts().get(name))
-                        .filter(String.class::isInstance)
-                        .map(String.class::cast);
-    }
-
-    private static Optional<String> variable(ProcessNode node) {
-        Matcher matcher = VARIABLE.matcher(node.event().detail());
-        return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
-    }
-
-    /** Returns the due date of the given occurrence; empty if the format is unsupported. */
-    private static Optional<Instant> parseDueDate(String text, Instant since, int occurrence) {
-        try {
-            Matcher repeated = REPEATED.matcher(text);
-            if (repeated.matches()) {
-                return repeated.group(2).startsWith("P")
-                        ? Optional.of(addPeriod(repeated.group(2), since, occurrence))
-                        : Optional.empty();
-            }
-            return Optional.of(
-                    text.startsWith("P")
-                            ? addPeriod(text, since, 1)
-                            : OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeException | ArithmeticException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static Instant addPeriod(String period, Instant since, int times) {
-        boolean calendar = period.matches("P[^T]*[YMW].*");
-        return calendar
-                ? since.atZone(ZoneOffset.UTC)
-                        .plus(Period.parse(period).multipliedBy(times))
-                        .toInstant()
-                : since.plus(Duration.parse(period).multipliedBy(times));
     }
 }

@@ -16,6 +16,19 @@ public final class ModelDom {
 
     private ModelDom() {}
 
+    /** Removes other vendors' BPMN extension elements, which the engine ignores whatever they are called. */
+    static void removeForeignExtensions(DomElement element) {
+        for (DomElement child : element.getChildElements()) {
+            boolean ours = EXTENSIONS.contains(String.valueOf(child.getNamespaceURI()))
+                    && child.getNamespaceURI().endsWith("/bpmn");
+            if (element.getLocalName().equals("extensionElements") && !ours) {
+                element.removeChild(child);
+            } else {
+                removeForeignExtensions(child);
+            }
+        }
+    }
+
     public static Stream<DomElement> children(DomElement element, String localName) {
         return element.getChildElements().stream()
                 .filter(child -> child.getLocalName().equals(localName));

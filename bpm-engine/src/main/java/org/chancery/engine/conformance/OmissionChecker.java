@@ -67,17 +67,7 @@ final class OmissionChecker {
     }
 
     private Stream<PendingTimer> pendingTimers(ReplayScope scope, ReplayedActivity activity) {
-        ProcessNode current = activity.node;
-        return scope.model.nodes().values().stream()
-                .filter(node -> node.isTriggeredBy(Trigger.TIMER))
-                // boundary timers belong to the multi-instance body, not its instances
-                .filter(node -> !scope.multiInstanceBody
-                                && node.is(Kind.BOUNDARY)
-                                && node.attachedTo().equals(current.id())
-                        || node == current
-                        || current.is(Kind.EVENT_GATEWAY)
-                                && node.incoming().stream()
-                                        .anyMatch(flow -> flow.source().equals(current.id())))
+        return scope.timersOf(activity.node).stream()
                 .flatMap(node -> pendingTimers(node, activity.since, scope, activity.occurrences.get(node.id())));
     }
 
@@ -85,7 +75,7 @@ final class OmissionChecker {
     private Stream<PendingTimer> pendingTimers(
             ProcessNode timer, Instant since, ReplayScope scope, EventOccurrences recorded) {
         EventOccurrences occurrences = Objects.requireNonNullElse(recorded, EventOccurrences.NEVER);
-        return timing.canOccur(timer, scope, occurrences.count() + 1)
+        return timing.canOccur(timer, since, scope, occurrences)
                 ? Stream.of(new PendingTimer(timer, timing.nextDueDate(timer, since, scope, occurrences)))
                 : Stream.of();
     }

@@ -31,18 +31,19 @@ final class OutgoingFlowTracker {
             scope.endsLater |= node.asyncAfter();
             return;
         }
-        if (!flows.isEmpty()) {
-            SequenceFlowChecker flowChecker = new SequenceFlowChecker(feel, recordState, findings);
-            if (node.isJoin()) {
-                flowChecker.checkJoin(step, scope, node, activity.via);
-            }
-            flowChecker.checkChoice(step, scope, node, flows, step.facts());
-            flowChecker.addTokens(step, scope, node, flows);
-        } else if (node.isJoin()) {
+        if (node.isJoin()) {
             scope.joinArrivals
                     .computeIfAbsent(node.id(), id -> new ArrayList<>())
                     .add(activity.via);
-        } else {
+        }
+        if (!flows.isEmpty()) {
+            SequenceFlowChecker flowChecker = new SequenceFlowChecker(feel, recordState, findings);
+            if (node.isJoin()) {
+                new JoinChecker(scope, node, findings).checkFiring(step);
+            }
+            flowChecker.checkChoice(step, scope, node, flows, step.facts());
+            flowChecker.addTokens(step, scope, node, flows);
+        } else if (!node.isJoin()) {
             ReplayScope.adjustCount(scope.pendingExits, node.id(), 1);
         }
     }
@@ -61,6 +62,9 @@ final class OutgoingFlowTracker {
         if (manual || scope.get().consumePendingFlow(from.get().id(), step.element())) {
             flowChecker.addTokens(step, scope.get(), from.get(), List.of(step.element()));
             return;
+        }
+        if (scope.get().joinArrivals.containsKey(step.from())) {
+            new JoinChecker(scope.get(), from.get(), findings).checkFirings(step);
         }
         RecordCheckState.TakenFlows taken = recordState.takenFlowsFor(step, scope.get(), from.get());
         boolean first = taken.flows().isEmpty();

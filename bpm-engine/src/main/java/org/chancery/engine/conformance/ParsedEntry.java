@@ -19,10 +19,7 @@ record ParsedEntry(
     static ParsedEntry parse(long leaf, byte[] publicPart) {
         try {
             PublicRecord record = PublicRecord.parse(leaf, publicPart);
-            if (!record.complete()) {
-                Set<String> singleCase = record.caseName().isEmpty() ? Set.of() : Set.of(record.caseName());
-                return new ParsedEntry(leaf, Optional.of("hidden"), singleCase, List.of(), Optional.of(record.time()));
-            }
+
             Set<String> cases = new LinkedHashSet<>();
             record.steps().stream()
                     .filter(ParsedEntry::isCaseStep)

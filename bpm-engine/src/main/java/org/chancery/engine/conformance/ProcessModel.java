@@ -119,7 +119,25 @@ public record ProcessModel(
         return routes;
     }
 
-    private List<ProcessNode> predecessors(ProcessNode node) {
+    /** Returns whether the node aborts nothing, and a path without an interrupting event leads to it. */
+    public boolean isRegularEnd(ProcessNode last) {
+        Set<String> seen = new HashSet<>();
+        Deque<ProcessNode> open = new ArrayDeque<>(List.of(last));
+        while (!open.isEmpty()) {
+            ProcessNode node = open.pop();
+            if (node.is(ProcessNode.Kind.START)) {
+                return !last.isTriggeredBy(ProcessNode.Trigger.TERMINATE);
+            }
+            if (seen.add(node.id())
+                    && !(node.is(ProcessNode.Kind.BOUNDARY) && node.event().interrupting())) {
+                open.addAll(predecessors(node));
+                node(node.attachedTo()).ifPresent(open::add);
+            }
+        }
+        return false;
+    }
+
+    List<ProcessNode> predecessors(ProcessNode node) {
         List<ProcessNode> before = new ArrayList<>();
         node.incoming().stream().map(flow -> nodes.get(flow.source())).forEach(before::add);
         if (node.is(ProcessNode.Kind.BOUNDARY) && node.event().interrupting()) {

@@ -63,9 +63,11 @@ public final class ProcessModelParser {
 
     /** @throws org.operaton.bpm.model.xml.ModelException if the file is not valid BPMN */
     public static DomElement parseRoot(byte[] bpmn) {
-        return Bpmn.readModelFromStream(SchemaLocationGuard.BPMN.check(bpmn))
+        DomElement root = Bpmn.readModelFromStream(SchemaLocationGuard.BPMN.check(bpmn))
                 .getDocument()
                 .getRootElement();
+        ModelDom.removeForeignExtensions(root);
+        return root;
     }
 
     /** Returns the processes under a root element, by key. */

@@ -5,10 +5,13 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,15 +21,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.chancery.engine.value.CaseValueCodec;
+import java.util.zip.InflaterInputStream;
 
 /**
  * The parts of a record's public canonical JSON that the checker reads. Ambiguous input is rejected: duplicate keys,
  * trailing content, case names that could collide once signed, and numbers outside the range of RFC 8785.
  *
  * @param caseName the record's only case; empty if it has none or several
- * @param complete whether it contains the transitions rather than only their hash
  */
-record PublicRecord(long leaf, String kind, Instant time, String caseName, boolean complete, List<RecordStep> steps) {
+record PublicRecord(long leaf, String kind, Instant time, String caseName, List<RecordStep> steps) {
 
     /** The supported record versions. They do not differ in anything that the checker reads. */
     private static final Set<Object> VERSIONS = Set.of(2, 3);
@@ -45,6 +48,8 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
 
     /** Digit limit on each side of the point; above a double's range. Longer numbers could exhaust memory. */
     private static final int MAX_DIGITS = 400;
+
+    private static final int MAX_INFLATED_BYTES = 2 * 1024 * 1024;
 
     private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
@@ -79,6 +84,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
 
     private static PublicRecord parse(long leaf, Map<String, Object> members) throws UnreadableException {
         try {
+            inflateTransitions(members);
             validateNumbers(members);
             Instant time = Instant.parse(text(members, "time"));
             List<RecordStep> steps = new ArrayList<>();
@@ -87,15 +93,28 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
                     steps.add(parseStep(leaf, steps.size(), time, members, object(transition)));
                 }
             }
-            return new PublicRecord(
-                    leaf,
-                    text(members, "kind"),
-                    time,
-                    caseName(members),
-                    !members.containsKey("transitionsHash"),
-                    List.copyOf(steps));
-        } catch (RuntimeException e) { // any member with an unexpected type or format
+            return new PublicRecord(leaf, text(members, "kind"), time, caseName(members), List.copyOf(steps));
+
+        } catch (IOException | RuntimeException e) { // any member with an unexpected type or format
             throw new UnreadableException("not a valid record", e, cases(members));
+        }
+    }
+
+    /** Unpacks an oversized record. Its plain list, which offline verifiers read, must repeat exactly the statuses. */
+    private static void inflateTransitions(Map<String, Object> members) throws IOException {
+        if (!members.containsKey("transitionsDeflated")) {
+            return;
+        }
+        byte[] deflated = Base64.getUrlDecoder().decode(text(members, "transitionsDeflated"));
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(deflated))) {
+            List<?> all = JSON.readValue(in.readNBytes(MAX_INFLATED_BYTES), List.class);
+            List<?> statuses = all.stream()
+                    .filter(transition -> text(object(transition), "type").equals("status"))
+                    .toList();
+            if (in.read() >= 0 || !statuses.equals(members.get("transitions"))) {
+                throw new IOException("the compressed transitions are too long or differ from the plain ones");
+            }
+            members.put("transitions", all);
         }
     }
 

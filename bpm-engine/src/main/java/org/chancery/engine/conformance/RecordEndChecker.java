@@ -96,6 +96,13 @@ final class RecordEndChecker {
                     findings.addDeviation(step, id, "flow-missing", Map.of());
                 });
         List.copyOf(scope.joinArrivals.keySet()).forEach(id -> checkPendingJoin(step, scope, id));
+        if (!findings.hasDeviationAt(step.leaf()) && recordState.interventions.isEmpty()) {
+            scope.activities.stream()
+                    .map(activity -> activity.node)
+                    .filter(ProcessNode::isJoin)
+                    .distinct()
+                    .forEach(join -> new JoinChecker(scope, join, findings).checkWaiting(step));
+        }
         boolean finished = scope.started && scope.isEmpty() && !scope.reported && !scope.endsLater && !state.ended;
         if (finished) {
             scope.reported = true;
@@ -107,9 +114,7 @@ final class RecordEndChecker {
     private void checkPendingJoin(RecordStep step, ReplayScope scope, String id) {
         Optional<ProcessNode> join = scope.model.node(id).filter(ProcessNode::asyncAfter);
         if (join.isPresent()) {
-            String last = scope.joinArrivals.get(id).removeLast();
-            new SequenceFlowChecker(feel, recordState, findings).checkJoin(step, scope, join.get(), last);
-            ReplayScope.adjustCount(scope.pendingExits, id, 1);
+            new JoinChecker(scope, join.get(), findings).checkFirings(step);
         } else {
             scope.joinArrivals.remove(id);
             scope.reported = true;

@@ -78,6 +78,9 @@ final class ReplayScope {
     /** The non-interrupting event subprocesses that have started here, by id. */
     final Map<String, EventOccurrences> occurrences = new HashMap<>();
 
+    /** The values that computed timers were set with. */
+    final Map<EventTimingChecker.TimerKey, ExpressionResult> timerValues = new HashMap<>();
+
     boolean started;
     boolean reported;
     /** True if the last element has an asynchronous continuation, so the scope ends in a later record. */
@@ -240,6 +243,21 @@ final class ReplayScope {
 
     private ReplayScope root() {
         return parent().map(ReplayScope::root).orElse(this);
+    }
+
+    /** Returns the timer events that run while an element of this scope is open. */
+    List<ProcessNode> timersOf(ProcessNode current) {
+        return model.nodes().values().stream()
+                .filter(node -> node.isTriggeredBy(ProcessNode.Trigger.TIMER))
+                // boundary timers belong to the multi-instance body, not its instances
+                .filter(node -> !multiInstanceBody
+                                && node.is(Kind.BOUNDARY)
+                                && node.attachedTo().equals(current.id())
+                        || node == current
+                        || current.is(Kind.EVENT_GATEWAY)
+                                && node.incoming().stream()
+                                        .anyMatch(flow -> flow.source().equals(current.id())))
+                .toList();
     }
 
     /** Returns the element's open activity instances. */

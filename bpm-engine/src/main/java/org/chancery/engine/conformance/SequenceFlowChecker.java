@@ -224,32 +224,4 @@ final class SequenceFlowChecker {
     private static String format(List<String> flows) {
         return flows.isEmpty() ? "-" : String.join(", ", new TreeSet<>(flows));
     }
-
-    /** Checks that a firing join has waited for all required tokens (13.3.1, 13.3.3). */
-    void checkJoin(RecordStep step, ReplayScope scope, ProcessNode node, String last) {
-        List<String> arrived = new ArrayList<>(
-                Optional.ofNullable(scope.joinArrivals.remove(node.id())).orElse(List.of()));
-        arrived.add(last);
-        Set<String> missing = node.incoming().stream()
-                .filter(flow -> !arrived.contains(flow.id()))
-                .filter(flow -> node.is(Kind.PARALLEL) || canStillArrive(scope, node, flow))
-                .map(Flow::source)
-                .collect(Collectors.toCollection(TreeSet::new));
-        if (!missing.isEmpty()) {
-            findings.addDeviation(step, node.id(), "join-early", Map.of("waiting", String.join(", ", missing)));
-        }
-    }
-
-    /** An inclusive join waits for every token that can still reach an incoming flow that has none yet. */
-    private static boolean canStillArrive(ReplayScope scope, ProcessNode node, Flow flow) {
-        Optional<ProcessNode> source = scope.model.node(flow.source());
-        Set<String> upstream = source.map(
-                        at -> new HashSet<>(scope.model.routesTo(at).keySet()))
-                .orElseGet(HashSet::new);
-        upstream.add(flow.source());
-        upstream.remove(node.id());
-        return scope.tokens.stream()
-                        .anyMatch(token -> token.flow.equals(flow.id()) || upstream.contains(token.target.id()))
-                || scope.activities.stream().anyMatch(activity -> upstream.contains(activity.node.id()));
-    }
 }

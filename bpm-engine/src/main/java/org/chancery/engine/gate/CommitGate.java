@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -368,7 +369,7 @@ public final class CommitGate {
                 close();
                 yield new EngineException.UnknownOutcome(e.recordId(), e);
             }
-            case LedgerException.TooLarge e -> EngineException.Failed.tooLarge(e);
+            case LedgerException.TooLarge e -> new EngineException.NotPermitted("record-too-large", Map.of());
             default -> {
                 close();
                 yield closedReason(rejection);

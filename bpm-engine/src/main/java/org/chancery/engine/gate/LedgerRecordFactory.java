@@ -1,5 +1,9 @@
 package org.chancery.engine.gate;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.zip.DeflaterInputStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.identity.ActorContext;
@@ -22,6 +27,7 @@ import org.chancery.engine.value.CanonicalJson;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.proof.NodeSigningKey;
 
 /** Builds the record of a transaction: a public part (canonical JSON, RFC 8785) and an encrypted private part. */
@@ -98,12 +104,18 @@ public final class LedgerRecordFactory {
                 ActorContext.current().map(Actor::personId),
                 fresh,
                 transitions.withheld().isEmpty() ? new byte[0] : CanonicalJson.write(transitions.withheld()),
-                new byte[0],
                 transaction.images());
         ActiveSchemaVersion.require(connection, part.version());
         Map<String, Object> members = header(id, kind, term, time);
         members.putAll(transitions.commonMembers());
-        ActorContext.current().ifPresent(actor -> members.put("actor", actorMembers(actor, caseSalt.orElse(seed))));
+        // A step that signals other cases is still its actor's step in the first case.
+        byte[] actorSalt = compacted.stream()
+                .limit(1)
+                .flatMap(first -> first.root().stream())
+                .map(root -> cases.get(root).salt())
+                .findFirst()
+                .orElse(seed);
+        ActorContext.current().ifPresent(actor -> members.put("actor", actorMembers(actor, actorSalt)));
         return new PreparedRecord(toEntry(id, members, transitions.encode(seed), part), kind, cases);
     }
 
@@ -138,7 +150,7 @@ public final class LedgerRecordFactory {
                 id,
                 header(id, "genesis", term, now()),
                 List.of(created),
-                new PrivatePart(List.of(), Optional.empty(), new byte[0], new byte[0], new byte[0], rows));
+                new PrivatePart(List.of(), Optional.empty(), new byte[0], new byte[0], rows));
     }
 
     private Instant now() {
@@ -162,22 +174,28 @@ public final class LedgerRecordFactory {
         byte[] encrypted = encrypt(id, part, members);
         byte[] bytes = serialize(members);
         if (bytes.length > Ledger.MAX_PUBLIC_BYTES) {
-            byte[] details = CanonicalJson.write(transitions);
-            members.put("transitions", statusTransitions(transitions));
-            members.put("transitionCount", transitions.size());
-            members.put("transitionsHash", RecordDigests.hash(details));
-            encrypted = encrypt(id, part.withDetails(details), members);
+            // statuses stay readable for offline verifiers, because they revoke earlier receipts
+            members.put(
+                    "transitions",
+                    transitions.stream()
+                            .filter(transition -> "status".equals(transition.get("type")))
+                            .toList());
+            members.put(ParsedRecord.DEFLATED, deflate(CanonicalJson.write(transitions)));
             bytes = serialize(members);
         }
         return new LedgerEntry(id, bytes, encrypted);
     }
 
-    /** Returns the status transitions if they fit. They stay public because they revoke earlier receipts. */
-    private static List<Map<String, Object>> statusTransitions(List<Map<String, Object>> transitions) {
-        List<Map<String, Object>> statuses = transitions.stream()
-                .filter(transition -> "status".equals(transition.get("type")))
-                .toList();
-        return CanonicalJson.write(statuses).length > Ledger.MAX_PUBLIC_BYTES / 2 ? List.of() : statuses;
+    /** @throws LedgerException.TooLarge if witnesses would refuse to inflate the result */
+    private static String deflate(byte[] transitions) {
+        if (transitions.length > ParsedRecord.MAX_INFLATED_BYTES) {
+            throw new LedgerException.TooLarge("public", transitions.length, ParsedRecord.MAX_INFLATED_BYTES);
+        }
+        try (InputStream deflated = new DeflaterInputStream(new ByteArrayInputStream(transitions))) {
+            return RecordDigests.base64Url(deflated.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Serialises the record and signs it if the node has a key. The signature covers all other members. */

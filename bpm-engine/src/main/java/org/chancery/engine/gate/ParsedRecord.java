@@ -3,11 +3,16 @@ package org.chancery.engine.gate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import java.util.zip.InflaterInputStream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Leaf;
@@ -19,6 +24,12 @@ import org.chancery.ledger.Leaf;
 public final class ParsedRecord {
 
     private static final ObjectMapper VALUES = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
+
+    /** The member that holds the transitions of an oversized record: zlib (RFC 1950) in base64url. */
+    static final String DEFLATED = "transitionsDeflated";
+
+    /** The maximum size of a record's transitions as JSON. */
+    public static final int MAX_INFLATED_BYTES = 2 * 1024 * 1024;
 
     private final Leaf leaf;
     private final JsonNode header;
@@ -41,23 +52,27 @@ public final class ParsedRecord {
         return part;
     }
 
-    /** Returns whether the transitions did not fit in the public part, which then holds at most the statuses. */
+    /** Returns whether the transitions are compressed, so that {@link #publicTransitions} has only the statuses. */
     public boolean isOversized() {
-        return header.has("transitionsHash");
+        return header.has(DEFLATED);
     }
 
     public Stream<ParsedTransition> publicTransitions() {
         return toTransitions(header.path("transitions"));
     }
 
-    /** Returns all transitions in order, from the private part if they did not fit in the public part. */
+    /** Returns all transitions in order, including compressed ones. */
     public List<ParsedTransition> transitions() {
         if (!isOversized()) {
             return publicTransitions().toList();
         }
-        PrivatePart found = privatePart()
-                .orElseThrow(() -> new EngineException.Failed("leaf " + leaf.index() + " cannot be decrypted", null));
-        return toTransitions(JsonCodec.parse(found.details())).toList();
+        byte[] deflated = Base64.getUrlDecoder().decode(header.path(DEFLATED).asText());
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(deflated))) {
+            return toTransitions(JsonCodec.parse(in.readNBytes(MAX_INFLATED_BYTES)))
+                    .toList();
+        } catch (IOException e) {
+            throw new EngineException.Failed("leaf " + leaf.index() + " cannot be inflated", e);
+        }
     }
 
     private Stream<ParsedTransition> toTransitions(JsonNode array) {

@@ -25,26 +25,15 @@ import org.chancery.engine.rowimage.SchemaVersions;
  *     record, which uses the case's salt (see {@code ValueCommitments})
  * @param withheld canonical JSON of the facts that the public part only commits to, by transition index and path
  *     ({@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME}, {@code rules}); empty if none
- * @param details canonical JSON of the transitions if they did not fit in the public part; otherwise empty
  * @param images the transaction's row changes, in statement order
  */
 public record PrivatePart(
-        List<String> cases,
-        Optional<String> actor,
-        byte[] seed,
-        byte[] withheld,
-        byte[] details,
-        List<RowImage> images) {
+        List<String> cases, Optional<String> actor, byte[] seed, byte[] withheld, List<RowImage> images) {
 
     private static final int HEADER = 1 + GatedSchema.FINGERPRINT_LENGTH + Long.BYTES;
 
     public PrivatePart {
         cases = List.copyOf(cases);
-    }
-
-    /** Returns a copy that includes the transitions that did not fit in the public part. */
-    PrivatePart withDetails(byte[] longTransitions) {
-        return new PrivatePart(cases, actor, seed, withheld, longTransitions, images);
     }
 
     /** Returns the oldest schema version that can hold the rows. Its fingerprint is written to the header. */
@@ -59,7 +48,7 @@ public record PrivatePart(
         writer.writeString(actor.orElse(null));
         writer.writeVarint(seed.length).writeBytes(seed);
         writer.writeVarint(withheld.length).writeBytes(withheld);
-        writer.writeVarint(details.length).writeBytes(details);
+
         byte[] packed = PrivatePartCompression.compress(
                 writer.writeImages(images, schema).toBytes());
         return ByteBuffer.allocate(HEADER + packed.length)
@@ -102,7 +91,7 @@ public record PrivatePart(
         Optional<String> actor = Optional.ofNullable(reader.readString());
         byte[] seed = reader.readBytes(reader.readVarint());
         byte[] withheld = reader.readBytes(reader.readVarint());
-        byte[] details = reader.readBytes(reader.readVarint());
-        return new PrivatePart(cases, actor, seed, withheld, details, reader.readImages(schema));
+
+        return new PrivatePart(cases, actor, seed, withheld, reader.readImages(schema));
     }
 }

@@ -15,11 +15,11 @@ import org.xml.sax.SAXException;
  * Validates a model against a BPMN schema that is compiled once per JVM. Operaton compiles it for every model, which
  * takes far longer than parsing the model. Schemas that a model names itself are never loaded.
  */
-final class SharedSchemaBpmnParse extends BpmnParse {
+public class SharedSchemaBpmnParse extends BpmnParse {
 
     private static final Schema SCHEMA = compileSchema();
 
-    SharedSchemaBpmnParse(BpmnParser original) {
+    protected SharedSchemaBpmnParse(BpmnParser original) {
         super(original);
         schemaResource = null;
         parser = new BpmnParser(original.getExpressionManager(), SharedSchemaBpmnParse::new) {

@@ -4,6 +4,8 @@ import java.util.Date;
 import java.util.Map;
 import org.chancery.engine.EngineException;
 import org.operaton.bpm.engine.impl.cfg.multitenancy.TenantCommandChecker;
+import org.operaton.bpm.engine.impl.cmd.DeployCmd;
+import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.JobEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.TimerEntity;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
@@ -20,7 +22,10 @@ final class TimerDueDateGuard extends TenantCommandChecker {
     @Override
     public void checkUpdateJob(JobEntity job) {
         super.checkUpdateJob(job);
-        requireDue(job);
+        // a deployment replaces the start timer of the previous version
+        if (!(Context.getCommandInvocationContext().getCommand() instanceof DeployCmd)) {
+            requireDue(job);
+        }
     }
 
     /** Setting retries can also set the due date, and a timer that is not due cannot have failed. */

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.flow.JoinBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.BoundaryConditionalEventActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.BoundaryEventActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.CallActivityBehavior;
@@ -69,6 +70,8 @@ final class ActivityBehaviorAllowlist {
             IntermediateCatchLinkEventActivityBehavior.class,
             IntermediateConditionalEventBehavior.class,
             IntermediateThrowNoneEventActivityBehavior.class,
+            JoinBehavior.Inclusive.class,
+            JoinBehavior.Parallel.class,
             ManualTaskActivityBehavior.class,
             NoneEndEventActivityBehavior.class,
             NoneStartEventActivityBehavior.class,

@@ -42,6 +42,7 @@ public record ModelFile(String name, Element root, BpmnDefinitions graph) {
     public static ModelFile read(String name, byte[] content) throws UnreadableModelException {
         try {
             Element root = ModelXmlParser.parse(content);
+            ExtensionNormalizer.normalize(root);
             return new ModelFile(name, root, new BpmnDefinitions(root));
         } catch (SAXParseException e) {
             if (e.getMessage().contains(TOO_DEEP)) {

@@ -35,6 +35,7 @@ public final class ModelRuleChecker {
             new SeparationRule(),
             new FlowIdRequiredRule(),
             new ReservedNameRule(),
+            new EventStartRule(),
             new ReferenceRule(),
             new UniqueKeyRule(),
             ModelRule.eachElement(ExtensionPropertyRules::checkPublicFacts),

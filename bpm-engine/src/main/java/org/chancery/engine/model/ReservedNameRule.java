@@ -28,6 +28,13 @@ final class ReservedNameRule implements ModelRule.ElementRule {
 
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
+        if (BpmnDom.isExtension(element, "in")
+                && BpmnDom.owner(element)
+                        .filter(owner -> BpmnDom.is(owner, "signalEventDefinition"))
+                        .isPresent()) {
+            return Stream.of(
+                    finding(file, element, "model.signal-payload", Map.of())); // it would write into other cases
+        }
         Stream<Finding> variables = writtenVariables(element)
                 .filter(FormSchema.RESERVED::contains)
                 .map(name -> finding(file, element, "model.reserved-name", Map.of("name", name)));
@@ -38,6 +45,7 @@ final class ReservedNameRule implements ModelRule.ElementRule {
     private static Stream<Finding> checkBusinessKey(ModelFile file, Element element) {
         return BpmnDom.attributes(element)
                 .filter(attribute -> "businessKey".equals(attribute.getLocalName()))
+                .filter(attribute -> !attribute.getNodeValue().matches("[#$]\\{\\s*caseNumber\\s*}"))
                 .map(attribute ->
                         finding(file, element, "model.business-key", Map.of("key", attribute.getNodeValue())));
     }

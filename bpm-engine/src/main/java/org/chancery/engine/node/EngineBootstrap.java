@@ -35,12 +35,14 @@ import org.chancery.engine.admin.MigrationDeviationRecorder;
 import org.chancery.engine.admin.NonPersonalTextValidator;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.cases.CaseLifecycleListener;
+import org.chancery.engine.cases.CaseOpeningHandler;
 import org.chancery.engine.cases.CaseParseListener;
 import org.chancery.engine.cases.CaseStarter;
 import org.chancery.engine.cases.DefaultCaseCertificationService;
 import org.chancery.engine.cases.DefaultCaseService;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cases.ServiceTaskDelegate;
+import org.chancery.engine.cases.SuspendedStartFilter;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.command.AuthorizationInterceptor;
 import org.chancery.engine.command.ServiceInvoker;
@@ -53,6 +55,7 @@ import org.chancery.engine.documents.TaskDraftCleanupListener;
 import org.chancery.engine.erasure.CaseErasureExecutor;
 import org.chancery.engine.erasure.DefaultErasureService;
 import org.chancery.engine.erasure.ErasureCertificateFinder;
+import org.chancery.engine.flow.ControlFlowPlugin;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.gate.PrivatePart;
@@ -110,7 +113,6 @@ import org.operaton.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
-import org.operaton.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
 import org.operaton.bpm.engine.impl.history.handler.HistoryEventHandler;
@@ -189,9 +191,15 @@ public final class EngineBootstrap {
 
     /** Returns the plugin that restricts the engine. Add it to the configuration before building the engine. */
     public ProcessEnginePlugin plugin() {
-        return new AbstractProcessEnginePlugin() {
+        return plugin(shard.isMain());
+    }
+
+    /** @param startTimers whether timer start events open cases in this engine */
+    public ProcessEnginePlugin plugin(boolean startTimers) {
+        return new ControlFlowPlugin(startTimers) {
             @Override
             public void preInit(ProcessEngineConfigurationImpl engine) {
+                super.preInit(engine);
                 restrict(engine);
                 OfficeZone.install(engine, config.zone());
                 shard.configure(engine);
@@ -199,6 +207,8 @@ public final class EngineBootstrap {
 
             @Override
             public void postInit(ProcessEngineConfigurationImpl engine) {
+                super.postInit(engine);
+                SuspendedStartFilter.install(engine, shard);
                 RestrictedVariableSerializer.install(engine.getVariableSerializers());
             }
         };
@@ -232,6 +242,7 @@ public final class EngineBootstrap {
                 PersonalValueSession.factory(
                         keys, () -> shard.replica().models().files())));
         List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());
+        handlers.add(new CaseOpeningHandler(shard, config.clock()));
         handlers.add(searchIndexer);
         engine.setCustomHistoryEventHandlers(handlers);
 

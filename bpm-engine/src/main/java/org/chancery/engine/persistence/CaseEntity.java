@@ -32,6 +32,10 @@ public record CaseEntity(
 
     /** Returns whether the case was opened without an applicant. */
     public boolean isExOfficio() {
+        return isOpenedByTwin() || applicant.equals(Actor.NO_APPLICANT);
+    }
+
+    public boolean isOpenedByTwin() {
         return applicant.equals(Actor.TWIN.personId());
     }
 

@@ -29,7 +29,7 @@ final class SandboxEngineBootstrap implements SandboxServiceLayer {
 
     @Override
     public ProcessEnginePlugin plugin() {
-        return bootstrap.plugin();
+        return bootstrap.plugin(false);
     }
 
     @Override

@@ -144,8 +144,8 @@ class DecisionReevaluatorTest {
         PrivatePart part = fixture.decrypt(leaf);
         InMemoryLedger forged = new InMemoryLedger();
         forged.copy(new Leaf(0, leaf.term(), leaf.id(), bytes.apply(leaf.publicPart()), leaf.privatePart()));
-        PrivatePart forgedPart = new PrivatePart(
-                part.cases(), part.actor(), part.seed(), bytes.apply(part.withheld()), part.details(), part.images());
+        PrivatePart forgedPart =
+                new PrivatePart(part.cases(), part.actor(), part.seed(), bytes.apply(part.withheld()), part.images());
         TransactionRunner transactions = fixture.transactions();
         CaseRecordLocator real = transactions.run(connection -> CaseRecordLocator.of(
                 connection,

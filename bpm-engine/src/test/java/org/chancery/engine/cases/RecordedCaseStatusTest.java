@@ -22,10 +22,7 @@ class RecordedCaseStatusTest {
     }
 
     @Test
-    void recordWithHiddenTransitionsMayStateAStatus() {
-        assertThat(CaseReceiptFactory.mayContainStatus(
-                        leaf("{\"case\":\"c1\",\"transitions\":[],\"transitionsHash\":\"h\"}"), "c1"))
-                .isTrue();
+    void recordWithoutTransitionsStatesNoStatus() {
         assertThat(CaseReceiptFactory.mayContainStatus(leaf("{\"case\":\"c1\",\"transitions\":[]}"), "c1"))
                 .isFalse();
     }

@@ -47,7 +47,7 @@ final class RandomLogCorrupter {
                 return;
             }
             case 1 -> record.put("v", 9);
-            case 2 -> record.put("transitionsHash", "x".repeat(43));
+            case 2 -> record.put("transitionsDeflated", "x".repeat(43));
             case 3 -> {
                 Collections.swap(log, leaf, random.nextInt(log.size()));
                 return;

@@ -60,7 +60,7 @@ final class RecordForger {
         ObjectNode other = (ObjectNode) JSON.readTree(record);
         other.put("time", time.toString()).put("case", "");
         other.putArray("transitions");
-        other.remove("transitionsHash");
+        other.remove("transitionsDeflated");
         return JSON.writeValueAsBytes(other);
     }
 

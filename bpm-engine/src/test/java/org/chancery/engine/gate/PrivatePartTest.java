@@ -57,7 +57,6 @@ class PrivatePartTest {
                 Optional.of("p-li"),
                 new byte[16],
                 new byte[] {'{', '}'},
-                new byte[0],
                 List.of(
                         new RowImage(table, RowImage.Change.INSERT, key, table.columnIndexes(), values),
                         RowImage.delete(table, key)));
@@ -117,8 +116,7 @@ class PrivatePartTest {
     @Test
     void textOfManyIdsRoundTrips() {
         String text = (ID + ":").repeat(2_000) + ID;
-        PrivatePart part = new PrivatePart(
-                List.of(text, text), Optional.empty(), new byte[0], new byte[0], new byte[0], List.of());
+        PrivatePart part = new PrivatePart(List.of(text, text), Optional.empty(), new byte[0], new byte[0], List.of());
         assertThat(PrivatePart.decode(part.encode(schema, NOW), schema).cases()).containsExactly(text, text);
     }
 

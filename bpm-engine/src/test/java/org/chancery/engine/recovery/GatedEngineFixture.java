@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.flow.ControlFlowPlugin;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.GatedDataSource;
@@ -94,8 +95,10 @@ public final class GatedEngineFixture implements AutoCloseable {
         coordinator.awaitServing(TIMEOUT_MILLIS);
         gated = new GatedDataSource(database, gate);
         configuration = ProcessEngineConfigurer.configure(
-                "test-" + count++, gated, clock, List.of(), Map.of(), Optional.of(gate));
+
+                "test-" + count++, gated, clock, List.of(new ControlFlowPlugin(true)), Map.of(), Optional.of(gate));
         configuration.setExpressionManager(new RestrictedExpressionEvaluator(Map.of()));
+
         engine = configuration.buildProcessEngine();
         EngineCacheInvalidator caches = new EngineCacheInvalidator(configuration);
         gate.onRejection(caches::invalidateAll);

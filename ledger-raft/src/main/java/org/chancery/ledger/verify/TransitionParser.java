@@ -30,9 +30,9 @@ public final class TransitionParser {
         return last;
     }
 
-    /** Returns whether the transitions were too large for the public part, which then holds only their hash. */
+    /** Returns whether the transitions are compressed, so that this class sees only the statuses. */
     public static boolean areWithheld(byte[] publicPart) {
-        return fields(publicPart).containsKey("transitionsHash");
+        return fields(publicPart).containsKey("transitionsDeflated");
     }
 
     private static Map<String, Object> fields(byte[] publicPart) {

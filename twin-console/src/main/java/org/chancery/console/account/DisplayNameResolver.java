@@ -40,6 +40,9 @@ public final class DisplayNameResolver {
         if (personId.equals(Actor.TWIN.personId())) {
             return "person.twin";
         }
+        if (personId.equals(Actor.NO_APPLICANT)) {
+            return "person.ex-officio";
+        }
         return erased.test(personId) ? "person.erased" : "person.unnamed";
     }
 

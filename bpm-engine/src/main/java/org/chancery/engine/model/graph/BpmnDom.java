@@ -14,7 +14,7 @@ public final class BpmnDom {
 
     public static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
 
-    /** The only supported extension namespace; {@code NamespaceRule} rejects others. */
+    /** The extension namespace. Operaton's is mapped to it when a model file is read. */
     public static final String EXTENSIONS = "http://camunda.org/schema/1.0/bpmn";
 
     private BpmnDom() {}

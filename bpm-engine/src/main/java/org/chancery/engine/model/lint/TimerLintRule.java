@@ -1,15 +1,15 @@
 package org.chancery.engine.model.lint;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.chancery.engine.flow.TimerSchedule;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.model.graph.BpmnScope;
-import org.operaton.bpm.engine.impl.calendar.CronTimer;
-import org.operaton.bpm.engine.impl.calendar.DateTimeUtil;
-import org.operaton.bpm.engine.impl.calendar.DurationHelper;
 import org.w3c.dom.Element;
 
 /**
@@ -18,15 +18,9 @@ import org.w3c.dom.Element;
  */
 final class TimerLintRule {
 
-    private static final int MAX_LENGTH = 100;
     private static final Set<String> KINDS = Set.of("timeDate", "timeDuration", "timeCycle");
 
-    /** With a zero period, the engine would loop forever while computing the next occurrence. */
-    private static final Pattern ZERO_PERIOD = Pattern.compile("R.*/P[0.TYMWDHS]*(/.*)?");
-
-    private interface Parser {
-        void parse(String text) throws Exception;
-    }
+    private static final TimerSchedule SCHEDULE = new TimerSchedule(ZoneOffset.UTC);
 
     private TimerLintRule() {}
 
@@ -60,7 +54,7 @@ final class TimerLintRule {
     private static void checkValue(BpmnNode event, String kind, String text, LintReport report) {
         if (kind.equals("timeDate") && !isParsable(text, TimerLintRule::parseDate)) {
             report.add(event.element(), "unrunnable.date", text);
-        } else if (kind.equals("timeDuration") && (text.startsWith("R") || !isParsable(text, DurationHelper::new))) {
+        } else if (kind.equals("timeDuration") && !isParsable(text, TimerLintRule::parseDuration)) {
             report.add(event.element(), "unrunnable.duration", text);
         } else if (kind.equals("timeCycle")) {
             if (!isParsable(text, TimerLintRule::parseCycle)) {
@@ -72,35 +66,29 @@ final class TimerLintRule {
         }
     }
 
-    private static void parseDate(String text) throws Exception {
-        if (text.startsWith("P")) {
-            new DurationHelper(text);
-        } else {
-            DateTimeUtil.parseDate(text);
-        }
+    private static void parseDate(String text) {
+        SCHEDULE.dueDate(text, Instant.EPOCH);
     }
 
-    private static void parseCycle(String text) throws Exception {
-        if (ZERO_PERIOD.matcher(text).matches()) {
-            throw new IllegalArgumentException("a cycle without a period");
-        } else if (text.startsWith("R")) {
-            new DurationHelper(text);
-        } else {
-            CronTimer.parse(text);
-        }
+    private static void parseDuration(String text) {
+        parseDate(text.startsWith("P") ? text : "");
     }
 
-    private static boolean isParsable(String text, Parser parser) {
+    private static void parseCycle(String text) {
+        SCHEDULE.first(text, Instant.EPOCH);
+    }
+
+    private static boolean isParsable(String text, Consumer<String> parser) {
         if (ExpressionSyntaxCheck.containsExpression(text)) {
             return true;
         }
-        if (text.length() > MAX_LENGTH) {
+        if (text.length() > TimerSchedule.MAX_LENGTH) {
             return false;
         }
         try {
-            parser.parse(text);
+            parser.accept(text);
             return true;
-        } catch (Exception unreadable) { // the engine's parsers declare Exception
+        } catch (RuntimeException unreadable) {
             return false;
         }
     }

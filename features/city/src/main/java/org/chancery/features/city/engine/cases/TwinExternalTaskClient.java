@@ -91,8 +91,8 @@ record TwinExternalTaskClient(
             if (results.get(CityCaseService.PLACE) instanceof String place) {
                 CaseRepository cases = new CaseRepository(connection);
                 cases.findByNumber(job.caseNumber())
-                        .filter(caseEntity ->
-                                caseEntity.isExOfficio() && !caseEntity.title().equals(place))
+                        .filter(caseEntity -> caseEntity.isOpenedByTwin()
+                                && !caseEntity.title().equals(place))
                         .ifPresent(caseEntity -> cases.updateTitle(caseEntity.number(), place));
             }
             tasks.complete(job.id(), worker, toVariables(plain));

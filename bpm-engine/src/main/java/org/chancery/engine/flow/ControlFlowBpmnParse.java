@@ -1,0 +1,95 @@
+package org.chancery.engine.flow;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Date;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.OfficeZone;
+import org.chancery.engine.gate.SharedSchemaBpmnParse;
+import org.operaton.bpm.engine.delegate.Expression;
+import org.operaton.bpm.engine.delegate.VariableScope;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.operaton.bpm.engine.impl.el.FixedValue;
+import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationImpl;
+import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationType;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.operaton.bpm.engine.impl.task.TaskDefinition;
+import org.operaton.bpm.engine.impl.util.ClockUtil;
+import org.operaton.bpm.engine.impl.util.xml.Element;
+
+/** Parses a model with this package's timers and joins, and without other vendors' extension elements. */
+final class ControlFlowBpmnParse extends SharedSchemaBpmnParse {
+
+    private static final Set<String> EXTENSIONS =
+            Set.of(BpmnParser.CAMUNDA_BPMN_EXTENSIONS_NS, BpmnParser.OPERATON_BPMN_EXTENSIONS_NS);
+
+    private final boolean startTimers;
+
+    ControlFlowBpmnParse(BpmnParser parser, boolean startTimers) {
+        super(parser);
+        this.startTimers = startTimers;
+    }
+
+    @Override
+    protected void parseRootElement() {
+        removeForeignExtensions(rootElement);
+        super.parseRootElement();
+        for (ProcessDefinitionEntity process : getProcessDefinitions()) {
+            JoinSession.install(process);
+            if (!startTimers) {
+                process.setProperty(PROPERTYNAME_START_TIMER, List.of());
+            }
+        }
+    }
+
+    /** Operaton matches most extensions by local name, so it could mistake another vendor's for its own. */
+    private static void removeForeignExtensions(Element element) {
+        if (element.getTagName().equals("extensionElements")) {
+            element.elements().removeIf(child -> !EXTENSIONS.contains(child.getUri()));
+        }
+        element.elements().forEach(ControlFlowBpmnParse::removeForeignExtensions);
+    }
+
+    @Override
+    protected TimerDeclarationImpl parseTimer(Element definition, ActivityImpl activity, String handler) {
+        TimerDeclarationImpl parsed = super.parseTimer(definition, activity, handler);
+        String kind = Stream.of("timeDate", "timeCycle")
+                .filter(name -> definition.element(name) != null)
+                .findFirst()
+                .orElse("timeDuration");
+        TimerDeclarationType type = kind.equals("timeCycle") ? TimerDeclarationType.CYCLE : TimerDeclarationType.DATE;
+        TimerDeclaration timer = new TimerDeclaration(parseExpression(definition, kind), type, parsed);
+        jobDeclarations.values().forEach(declarations -> Collections.replaceAll(declarations, parsed, timer));
+        return timer;
+    }
+
+    @Override
+    public TaskDefinition parseTaskDefinition(
+            Element element, String key, ActivityImpl activity, ProcessDefinitionEntity process) {
+        TaskDefinition task = super.parseTaskDefinition(element, key, activity, process);
+        task.setDueDateExpression(toDate(task.getDueDateExpression(), key));
+        task.setFollowUpDateExpression(toDate(task.getFollowUpDateExpression(), key));
+        return task;
+    }
+
+    /** Reads a task's date like a timer's, except that null means no date. */
+    private static Expression toDate(Expression source, String task) {
+        if (source == null) {
+            return null;
+        }
+        return new FixedValue(source.getExpressionText()) {
+            @Override
+            public Object getValue(VariableScope scope) {
+                Object value = source.getValue(scope);
+                Instant now = ClockUtil.getCurrentTime().toInstant();
+                TimerSchedule schedule = new TimerSchedule(OfficeZone.current());
+                return value == null || "".equals(value)
+                        ? null
+                        : TimerDeclaration.resolve(value, task, source, text -> Date.from(schedule.dueDate(text, now)));
+            }
+        };
+    }
+}

@@ -1,0 +1,64 @@
+package org.chancery.engine.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.flow.TimerSchedule;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.w3c.dom.Element;
+
+/** Checks the start events that open a case without an application. */
+final class EventStartRule implements ModelRule.ElementRule {
+
+    private static final Duration MIN_CYCLE = Duration.ofMinutes(1);
+
+    @Override
+    public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element process) {
+        if (!BpmnDom.is(process, "process") || !BpmnDom.isExecutable(process)) {
+            return Stream.empty();
+        }
+        return file.graph().scopeOf(process).starts().stream()
+                .filter(start -> !start.definitions().isEmpty())
+                .flatMap(start -> findProblem(process, start).stream()
+                        .map(code -> ModelRule.finding(file, start.element(), code, Map.of())));
+    }
+
+    private static Optional<String> findProblem(Element process, BpmnNode start) {
+        if (start.hasTrigger("conditional")) {
+            return Optional.of("model.start-conditional");
+        }
+        boolean applicantTask = BpmnDom.walk(process)
+                .flatMap(task -> BpmnDom.extension(task, "assignee").stream())
+                .anyMatch(assignee -> assignee.strip().equals(TaskAssignmentRule.APPLICANT));
+        if (applicantTask || BpmnDom.formKey(start.element()).isPresent()) {
+            return Optional.of("model.start-applicant");
+        }
+        return start.definition("timer").stream()
+                .flatMap(BpmnDom::children)
+                .filter(time -> time.getLocalName().startsWith("time"))
+                .map(time -> time.getTextContent().strip())
+                .filter(text -> text.contains("{") || isShortCycle(text))
+                .map(text -> "model.start-timer")
+                .findFirst();
+    }
+
+    private static boolean isShortCycle(String text) {
+        if (text.matches("(?s)\\S*[*/,-]\\S*\\s.*")) {
+            return true; // a cron expression with several seconds
+        }
+        TimerSchedule schedule = new TimerSchedule(ZoneOffset.UTC);
+        String cycle = TimerSchedule.anchor(text, Instant.EPOCH);
+        try {
+            return schedule.next(cycle, Instant.EPOCH)
+                    .flatMap(first -> schedule.next(cycle, first).filter(first.plus(MIN_CYCLE)::isAfter))
+                    .isPresent();
+        } catch (RuntimeException noCycle) {
+            return false; // a date, a duration, or a mistake that the linter reports
+        }
+    }
+}
