@@ -13,8 +13,9 @@
  *   <li>Elements may be nested 100 deep, and an expression may have 1,000 characters.
  *   <li>{@code errorRef} must be the id of an {@code <error>} in the same file. {@code camunda:in businessKey} is
  *       rejected, because a called process belongs to its caller's case.
- *   <li>Extensions must use the namespace {@code http://camunda.org/schema/1.0/bpmn}, inside {@code extensionElements}
+ *   <li>Extensions must use the namespace of either Camunda or Operaton, inside {@code extensionElements}
  *       or as attributes. The only task type is {@code camunda:type="external"}. Other namespaces are allowed only for
+ *       ignored extensions and
  *       attributes and the diagram.
  *   <li>Expressions ({@code ${…}}) may contain only variables, literals and operators: no properties or calls.
  *       {@code applicant} (a person id), {@code caseNumber} and {@code organisation} are always available. Service task

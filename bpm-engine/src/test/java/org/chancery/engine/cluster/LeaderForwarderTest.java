@@ -378,7 +378,7 @@ class LeaderForwarderTest {
                         List.of(new EngineException.InvalidInput.Problem("name", "field.too-long", Map.of("max", 20)))),
                 new EngineException.ModelRefused(List.of(new EngineException.ModelRefused.Finding(
                         "a.bpmn", "task", "model.script", Map.of("kind", "groovy")))),
-                EngineException.Failed.tooLarge(null));
+                new EngineException.NotPermitted("record-too-large", Map.of()));
         for (EngineException rejection : rejections) {
             assertThatThrownBy(() -> decode(CommandCodec.encode(rejection)))
                     .isExactlyInstanceOf(rejection.getClass())

@@ -129,7 +129,7 @@ assertThat(forged(number, record -> record.replace(due, due.replace("T01", "T00"
         finish(waiting, "it-after");
         finish(start(10, "shouts"));
         waiting = office.start("hears", Map.of());
-        office.node.service(ProcessAdminService.class).setServiceSuspended(ADMIN, "by-signal", true, REASON);
+        office.node.service(ProcessAdminService.class).setServiceSuspended(ADMIN, "by-signal", true, ProcessAdminService.Reason.FAULT_SOUGHT);
         post("/signal", "{\"name\":\"it-go\"}");
         finish(waiting, "it-after");
         assertThat(running("by-signal")).hasSize(2);
@@ -270,7 +270,7 @@ assertThat(forged(number, record -> record.replace(due, due.replace("T01", "T00"
         for (String topic : topics) { work(number, topic); }
         assertThat(office.check(number).deviations()).isEmpty();
         assertThat(office.check(number).unchecked()).isEmpty();
-        Status status = office.node.cases().get(AUDITOR, number).summary().status();
+        Status status = office.node.cases().view(AUDITOR, number).summary().status();
         assertThat(status).isNotEqualTo(Status.OPEN);
         return status;
     }
