@@ -39,7 +39,7 @@ class LongRecordTest {
                 <sequenceFlow id="f3" sourceRef="count" targetRef="visit"/>
                 <serviceTask id="visit" camunda:delegateExpression="${visit}">
                   <multiInstanceLoopCharacteristics isSequential="true">
-                    <loopCardinality>600</loopCardinality>
+                    <loopCardinality>1000</loopCardinality>
                   </multiInstanceLoopCharacteristics>
                 </serviceTask>
                 <sequenceFlow id="f4" sourceRef="visit" targetRef="done"/>

@@ -29,7 +29,7 @@ final class EventStartRule implements ModelRule.ElementRule {
     }
 
     private static Optional<String> findProblem(Element process, BpmnNode start) {
-        if (start.hasTrigger("conditional")) {
+        if (start.scope().starts().stream().allMatch(any -> any.hasTrigger("conditional"))) {
             return Optional.of("model.start-conditional");
         }
         boolean applicantTask = BpmnDom.walk(process)
