@@ -1,8 +1,5 @@
 package org.chancery.engine;
 
-import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.TransactionRunner;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -34,10 +31,13 @@ import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.persistence.CaseHistoryService;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.rest.RestServerFixture;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.history.HistoricActivityInstance;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
  * A complete node in Shanghai with its REST API and a witness, for tests that deploy their own models. Time stands
@@ -177,7 +177,11 @@ public final class OfficeFixture implements AutoCloseable {
 
     /** Returns the case's name in public records. */
     public String pseudonym(String number) {
-        String root = rootId(number); return new TransactionRunner((ProcessEngineConfigurationImpl) node.processEngine().getProcessEngineConfiguration()).run(connection -> new CaseLeafRepository(connection).pseudonym(root)).orElseThrow();
+        String root = rootId(number);
+        return new TransactionRunner(
+                        (ProcessEngineConfigurationImpl) node.processEngine().getProcessEngineConfiguration())
+                .run(connection -> new CaseLeafRepository(connection).pseudonym(root))
+                .orElseThrow();
     }
 
     @Override

@@ -61,7 +61,10 @@ final class ActivationChecker {
                                 ? instances.checkStart(step, scope)
                                 : fromEventGateway(step, scope, node).or(() -> fromToken(step, scope, node));
         };
-        return cause.orElseGet(() -> { Cause guess = new TokenRealigner(state, findings).reportAndRealign(step, scope, node); return node.isJoin() && guess.via().isEmpty() ? new Cause(JoinChecker.UNEXPLAINED, guess.since()) : guess; });
+        return cause.orElseGet(() -> {
+            Cause guess = new TokenRealigner(state, findings).reportAndRealign(step, scope, node);
+            return node.isJoin() && guess.via().isEmpty() ? new Cause(JoinChecker.UNEXPLAINED, guess.since()) : guess;
+        });
     }
 
     private static Optional<Cause> fromStartEvent(ReplayScope scope) {

@@ -20,9 +20,8 @@ import org.chancery.engine.conformance.ProcessNode.Flow;
  */
 record JoinChecker(ReplayScope scope, ProcessNode join, FindingCollector findings) {
 
-/** The flow of a token that has appeared without a cause. It counts for no flow. */
-static final String UNEXPLAINED = "?";
-
+    /** The flow of a token that has appeared without a cause. It counts for no flow. */
+    static final String UNEXPLAINED = "?";
 
     /** Checks the firing that has ended the instances in {@link ReplayScope#joinArrivals}. */
     void checkFiring(RecordStep step) {
@@ -46,8 +45,10 @@ static final String UNEXPLAINED = "?";
         List<ReplayedActivity> waiting = scope.openInstances(join.id());
         waiting.forEach(token -> tokens.add(token.via));
         List<Flow> filled = filledBy(tokens).stream().limit(consumed).toList();
-        long placed =
-                tokens.stream().filter(via -> via.isEmpty() || scope.migration.isPresent() && filledBy(List.of(via)).isEmpty()).count();
+        long placed = tokens.stream()
+                .filter(via -> via.isEmpty()
+                        || scope.migration.isPresent() && filledBy(List.of(via)).isEmpty())
+                .count();
         int usable = (int) Math.min(Math.min(consumed, join.incoming().size()), filled.size() + placed);
         filled.forEach(flow -> tokens.remove(flow.id()));
         Set<String> missing = join.incoming().stream()
@@ -58,8 +59,10 @@ static final String UNEXPLAINED = "?";
                 .collect(Collectors.toCollection(TreeSet::new));
         if (usable < join.incoming().size() && !missing.isEmpty()) {
             findings.addDeviation(step, join.id(), "join-early", Map.of("waiting", String.join(", ", missing)));
-            usable = consumed; } else if (usable == 0) { usable = consumed; // already reported as unexplained
-}
+            usable = consumed;
+        } else if (usable == 0) {
+            usable = consumed; // already reported as unexplained
+        }
         tokens.sort(Comparator.comparing(via -> filledBy(List.of(via)).isEmpty()));
         waiting.forEach(token -> token.via = tokens.removeFirst());
         if (usable < consumed) {

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.chancery.engine.value.CaseValueCodec;
 import java.util.zip.InflaterInputStream;
+import org.chancery.engine.value.CaseValueCodec;
 
 /**
  * The parts of a record's public canonical JSON that the checker reads. Ambiguous input is rejected: duplicate keys,

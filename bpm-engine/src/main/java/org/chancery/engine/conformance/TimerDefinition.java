@@ -1,6 +1,5 @@
 package org.chancery.engine.conformance;
 
-import org.chancery.engine.value.CaseValues;
 import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
@@ -13,6 +12,7 @@ import java.time.LocalDateTime;
 import java.time.Period;
 import java.time.ZonedDateTime;
 import java.util.Optional;
+import org.chancery.engine.value.CaseValues;
 
 /**
  * A timer's occurrences, computed independently of the engine.

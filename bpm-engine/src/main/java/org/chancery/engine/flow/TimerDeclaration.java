@@ -1,8 +1,6 @@
 package org.chancery.engine.flow;
 
 import java.time.Instant;
-import java.time.temporal.Temporal;
-import java.time.temporal.TemporalAmount;
 import java.util.Date;
 import java.util.Map;
 import java.util.Optional;

@@ -16,7 +16,8 @@ class EventTimingCheckerTest {
     private static final Instant START = Instant.parse("2026-11-01T08:00:00Z");
 
     private final FindingCollector findings = new FindingCollector("c1");
-    private final EventTimingChecker checker = new EventTimingChecker(new ReplayedCaseState(), new FeelEvaluator(), findings);
+    private final EventTimingChecker checker =
+            new EventTimingChecker(new ReplayedCaseState(), new FeelEvaluator(), findings);
 
     private static ReplayScope scope(String timer) {
         byte[] bpmn = ProcessModelBuilder.of("p", "", """
@@ -57,9 +58,13 @@ class EventTimingCheckerTest {
 
     private void fire(String timer, Duration after, int time) {
         ReplayScope scope = scope(timer);
-        checker.check(at(after), scope.model.node("t").orElseThrow(), START, scope, hourlyBefore(time)); }
+        checker.check(at(after), scope.model.node("t").orElseThrow(), START, scope, hourlyBefore(time));
+    }
 
-private static EventOccurrences hourlyBefore(int time) { Instant last = START.plus(Duration.ofHours(time - 1)); return new EventOccurrences(time - 1, last, last); }
+    private static EventOccurrences hourlyBefore(int time) {
+        Instant last = START.plus(Duration.ofHours(time - 1));
+        return new EventOccurrences(time - 1, last, last);
+    }
 
     private boolean canFire(String timer, int time) {
         ReplayScope scope = scope(timer);

@@ -1,15 +1,17 @@
 package org.chancery.engine.conformance;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.Function;
-import java.util.Optional;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.chancery.engine.flow.TimerSchedule;
-import java.util.stream.Collectors;
-import java.time.Instant;
-import java.util.stream.Stream;
-import java.time.ZonedDateTime;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.flow.TimerSchedule;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** The engine and the checker compute due dates separately and must agree. Berlin's clocks go forward on 28 March. */
 class TimerDefinitionTest {
     private static final ZonedDateTime NOW = ZonedDateTime.parse("2027-03-27T12:00+01:00[Europe/Berlin]");
@@ -41,10 +43,18 @@ class TimerDefinitionTest {
         Instant now = NOW.toInstant();
         int limit = checker.isCycle() ? 3 : 1;
         assertThat(occurrences(checker::next, limit)).isEqualTo(expectedUtc);
-        assertThat(occurrences(after -> checker.isCycle() ? engine.next(TimerSchedule.anchor(text, now), after) : Optional.of(engine.dueDate(text, now)), limit)).isEqualTo(expectedUtc);
+        assertThat(occurrences(
+                        after -> checker.isCycle()
+                                ? engine.next(TimerSchedule.anchor(text, now), after)
+                                : Optional.of(engine.dueDate(text, now)),
+                        limit))
+                .isEqualTo(expectedUtc);
     }
 
     private static String occurrences(Function<Instant, Optional<Instant>> next, int limit) {
-        return Stream.iterate(next.apply(NOW.toInstant()), Optional::isPresent, due -> due.flatMap(next)).limit(limit).map(due -> due.orElseThrow().toString().substring(5, 16)).collect(Collectors.joining(" "));
+        return Stream.iterate(next.apply(NOW.toInstant()), Optional::isPresent, due -> due.flatMap(next))
+                .limit(limit)
+                .map(due -> due.orElseThrow().toString().substring(5, 16))
+                .collect(Collectors.joining(" "));
     }
 }

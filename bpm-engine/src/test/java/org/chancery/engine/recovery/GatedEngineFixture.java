@@ -95,7 +95,6 @@ public final class GatedEngineFixture implements AutoCloseable {
         coordinator.awaitServing(TIMEOUT_MILLIS);
         gated = new GatedDataSource(database, gate);
         configuration = ProcessEngineConfigurer.configure(
-
                 "test-" + count++, gated, clock, List.of(new ControlFlowPlugin(true)), Map.of(), Optional.of(gate));
         configuration.setExpressionManager(new RestrictedExpressionEvaluator(Map.of()));
 
