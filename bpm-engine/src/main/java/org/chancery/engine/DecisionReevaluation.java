@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of re-evaluating a case's decision with an independent evaluator. It uses the DMN file whose hash is in
- * the record, and the inputs that the record contains or commits to. Inputs are never personal data (ADR 0007), so
- * erasure does not affect them.
+ * The result of re-evaluating a case's decision. It uses the DMN file whose hash is in the record, and the
+ * variables that the case's records contain or commit to.
  *
  * @param element id of the calling step
  * @param decision the decision id in the file
@@ -33,7 +32,7 @@ public record DecisionReevaluation(
         TABLE_CHANGED,
         /** A value in the record's private part is unreadable or does not match its public commitment. */
         VALUE_CHANGED,
-        /** The table uses FEEL features that the independent evaluator does not support. */
+        /** The decision read personal data, or a value that the records do not contain. */
         NOT_COMPUTED
     }
 

@@ -60,6 +60,7 @@ class EngineArchitectureTest {
                     "org.chancery.trust..",
                     "org.chancery.features..",
                     "org.chancery.console..",
+                    "org.camunda.feel..",
                     "org.springframework..",
                     "com.vaadin..");
 
@@ -117,12 +118,11 @@ class EngineArchitectureTest {
                             "org.chancery.audit.conformance",
                             "org.chancery.ledger",
                             "org.operaton.bpm.model..",
-                            "org.camunda.feel..",
-                            "camundajar.impl.scala..",
-                            "camundajar.impl.fastparse..",
+                            "org.chancery.engine.expression",
                             "javax.xml..",
                             "com.cronutils..",
                             "com.fasterxml.jackson..")
+                    .or(type(EngineException.class))
                     .or(type(AnchorVerifier.class)));
 
     @ArchTest

@@ -1,6 +1,7 @@
 package org.chancery.engine.backtest;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.backtest.StepEffect.Assigned;
 import org.chancery.engine.conformance.FeelEvaluator;
@@ -16,13 +18,13 @@ import org.chancery.engine.conformance.ProcessNode;
 import org.chancery.engine.conformance.ProcessNode.Flow;
 import org.chancery.engine.conformance.ProcessNode.Kind;
 import org.chancery.engine.conformance.ProcessNode.Trigger;
+import org.chancery.engine.expression.DecisionOutcome;
 
 /** Simulates a past case under a plan. Follows BPMN 2.0 chapter 13, or the engine where the two differ. */
 final class CaseSimulator {
 
     /** @param now the time up to which an open case is simulated */
-    record Context(
-            FeelEvaluator feel, Optional<BusinessCalendar> calendar, ObservedStepStatistics statistics, Instant now) {}
+    record Context(ZoneId zone, Optional<BusinessCalendar> calendar, ObservedStepStatistics statistics, Instant now) {}
 
     /** Maximum number of tokens per scope. It stops unbounded forking early. */
     private static final int MAX_TOKENS = 500;
@@ -45,7 +47,7 @@ final class CaseSimulator {
         horizon = context.now();
         outcome = new SimulationResult(plan, new SimulatedSlaClock(context.calendar()));
         stepResults = new StepResultProvider(recordedCase, originalPlan, outcome, context.statistics());
-        evaluator = new SimulationEvaluator(context.feel(), plan);
+        evaluator = new SimulationEvaluator(new FeelEvaluator(context::zone), plan);
         scheduler = new SimulationScheduler(recordedCase.process.start.at());
         waitStates = new WaitStateSimulator(plan, recordedCase, horizon, stepResults, evaluator, scheduler);
         root = new SimulationToken(plan.model().process(), new SimulatedVariables(name -> outcome.readWithheld = true));
@@ -273,17 +275,18 @@ final class CaseSimulator {
     }
 
     private void decide(SimulationToken token) {
-        List<Map<String, Object>> result =
-                evaluator.decide(token.node, token.variables, outcome.decisions).result();
-        token.variables.setLocal(new Assigned("decisionResult", result, false));
+        DecisionOutcome result = evaluator.decide(token.node, token.variables, scheduler.now(), outcome.decisions);
+        token.variables.setLocal(new Assigned("decisionResult", result.rows(), false));
         String variable = token.node.decisionCall().result();
         if (!variable.isEmpty()) {
-            List<Object> entries = new ArrayList<>();
-            result.forEach(row -> entries.addAll(row.values()));
-            if (entries.size() > 1) {
+            try {
+                apply(
+                        new Assigned(
+                                variable, result.map(token.node.decisionCall().mapping()), false),
+                        token);
+            } catch (EngineException tooManyEntries) {
                 throw new UndecidedException(Reason.STUCK, token.node.id());
             }
-            apply(new Assigned(variable, entries.isEmpty() ? null : entries.getFirst(), false), token);
         }
     }
 

@@ -1,23 +1,28 @@
 package org.chancery.engine.backtest;
 
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.DecisionReevaluation;
 import org.chancery.engine.DecisionReevaluation.Finding;
 import org.chancery.engine.DecisionReevaluation.State;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
-import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.engine.conformance.ExpressionResult;
 import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.RecordedValues;
+import org.chancery.engine.expression.DecisionOutcome;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
+import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
@@ -35,19 +40,21 @@ public record DecisionReevaluator(
 
     /** Re-evaluates the leaf's decisions in their original order. */
     public List<DecisionReevaluation> reevaluateAll(CaseRecordLocator records, long leaf, Visibility visibility) {
-        FeelEvaluator feel = new FeelEvaluator();
-        // A cell may reference any variable, and the results of earlier decisions in the same evaluation.
+        ZoneId zone = transactions.run(connection -> OfficeZone.current());
+        FeelEvaluator feel = new FeelEvaluator(() -> zone);
+        // Input parameters are local to their task, and end with its decisions.
         SimulatedVariables variables = new SimulatedVariables(withheld -> {});
         SimulatedVariables evaluation = variables.newChildScope();
         List<DecisionReevaluation> results = new ArrayList<>();
         for (RecordedTransition entry : records.read(ledger, decryptor)) {
             if (entry.leaf() == leaf && entry.type().equals("decision")) {
                 results.add(reevaluate(entry, feel, evaluation, visibility));
-            } else {
+            } else if (entry.text("mapping").equals("input")) {
+                entry.assignments().forEach(evaluation::setLocal);
+            } else if (entry.type().equals("variable")) {
+                entry.assignments().forEach(variables::set);
+            } else if (!entry.type().equals("started")) {
                 evaluation = variables.newChildScope();
-                if (entry.type().equals("variable")) {
-                    entry.assignments().forEach(variables::set);
-                }
             }
         }
         return results;
@@ -59,17 +66,18 @@ public record DecisionReevaluator(
         int version = entry.members().path("decision").path("version").asInt();
         String hash = entry.members().path("decision").path("model").asText();
         Map<String, Object> recorded = entry.decisionValues();
-        Optional<DmnDecision> table =
-                loadFile(key, version, hash).map(file -> DmnDecision.read(file).get(key));
+        Optional<DmnDecision> table = loadFile(key, version, hash)
+                .map(file -> DmnModel.parse(file).decisions().get(key));
         boolean intact = !recorded.containsValue(SimulatedVariables.UNKNOWN);
-        Optional<EvaluatedDecision> reevaluated =
-                table.filter(found -> intact).flatMap(found -> decide(found, recorded, feel, variables));
+        Optional<DecisionOutcome> reevaluated = table.filter(
+                        found -> intact && !entry.members().path("decision").has("personal"))
+                .flatMap(found -> decide(found, entry, feel, variables));
         Finding finding = table.isEmpty()
                 ? Finding.TABLE_CHANGED
                 : !intact
                         ? Finding.VALUE_CHANGED
                         : reevaluated
-                                .map(decided -> decided.matches(recorded) ? Finding.SAME : Finding.DIFFERENT)
+                                .map(decided -> entry.matches(decided) ? Finding.SAME : Finding.DIFFERENT)
                                 .orElse(Finding.NOT_COMPUTED);
         VisibleDecision shown = new VisibleDecision(entry, recorded, visibility);
         return new DecisionReevaluation(
@@ -81,7 +89,7 @@ public record DecisionReevaluator(
                 shown.inputs(table),
                 shown.outputs(reevaluated),
                 shown.rules(),
-                reevaluated.filter(decided -> shown.rules().isPresent()).map(EvaluatedDecision::rules));
+                reevaluated.filter(decided -> shown.rules().isPresent()).map(DecisionOutcome::rules));
     }
 
     /** Reads the file directly from the database, because a cached copy would hide tampering. */
@@ -100,24 +108,23 @@ public record DecisionReevaluator(
                 .findFirst();
     }
 
-    private static Optional<EvaluatedDecision> decide(
-            DmnDecision decision, Map<String, Object> recorded, FeelEvaluator feel, SimulatedVariables variables) {
-        Map<String, ExpressionResult> inputs = new HashMap<>();
-        for (DmnDecision.Input input : decision.inputs()) {
-            Object entry = recorded.get(INPUTS + decision.recordedName(input));
-            // Records store decimals and dates as strings; the source variables still have their types.
-            ExpressionResult typed = feel.evaluate(input.expression(), variables.facts());
-            boolean matches = typed.known() && RecordedValues.areEqual(typed.value(), entry);
-            inputs.put(input.id(), matches || input.type().startsWith("date") ? typed : ExpressionResult.of(entry));
-        }
-        try {
-            EvaluatedDecision decided = EvaluatedDecision.of(feel, "", decision, inputs, variables.facts());
-            decided.exported()
-                    .forEach((name, value) -> variables.setLocal(new StepEffect.Assigned(name, value, false)));
-            return Optional.of(decided);
-        } catch (UndecidedException notComputed) {
-            return Optional.empty();
-        }
+    private static Optional<DecisionOutcome> decide(
+            DmnDecision decision, RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables) {
+        Map<String, Object> recorded = entry.decisionValues();
+        Instant time = Instant.parse(
+                entry.members().at("/decision/time").asText(entry.at().toString()));
+        return Optional.ofNullable((DecisionOutcome) feel.compute(Set::of, variables.facts(), given -> {
+                    DecisionOutcome outcome =
+                            decision.evaluateWithRequirements(given, time).getLast();
+                    // The inputs differ if a variable is not recorded, such as the item of a loop.
+                    return decision.recordedInputs().stream()
+                                    .allMatch(input -> CaseValues.areEqual(
+                                            input.value().apply(outcome.environment()),
+                                            recorded.get(INPUTS + input.name())))
+                            ? outcome
+                            : null;
+                })
+                .value());
     }
 
     /** A recorded decision, limited to what the user may see. */
@@ -125,8 +132,9 @@ public record DecisionReevaluator(
 
         List<DecisionReevaluation.Input> inputs(Optional<DmnDecision> table) {
             return table
-                    .map(found ->
-                            found.inputs().stream().map(found::recordedName).toList())
+                    .map(found -> found.recordedInputs().stream()
+                            .map(DmnDecision.RecordedInput::name)
+                            .toList())
                     .orElseGet(() -> names(INPUTS))
                     .stream()
                     .map(name -> new DecisionReevaluation.Input(
@@ -134,13 +142,13 @@ public record DecisionReevaluator(
                     .toList();
         }
 
-        List<DecisionReevaluation.Output> outputs(Optional<EvaluatedDecision> reevaluated) {
+        List<DecisionReevaluation.Output> outputs(Optional<DecisionOutcome> reevaluated) {
             return names(OUTPUTS).stream()
                     .map(name -> {
                         String path = OUTPUTS + name;
                         Object original = recorded.get(path);
                         String current = reevaluated
-                                .map(decided -> text(path, decided.outputInRecordedForm(name, original)))
+                                .map(decided -> text(path, decided.outputs().get(name)))
                                 .orElse("");
                         return new DecisionReevaluation.Output(name, state(path), text(path, original), current);
                     })
@@ -163,6 +171,9 @@ public record DecisionReevaluator(
         private State state(String path) {
             if (recorded.get(path) == SimulatedVariables.UNKNOWN) {
                 return State.CHANGED;
+            }
+            if (!recorded.containsKey(path)) {
+                return State.WITHHELD;
             }
             return !transition.committedNames().contains(path)
                     ? State.PUBLIC

@@ -2,6 +2,7 @@ package org.chancery.engine.backtest;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.authorization.CaseAccessPolicy;
-import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.shard.JurisdictionMap;
 import org.chancery.engine.shard.LocalShardReplicas;
@@ -32,6 +32,7 @@ public final class DefaultBacktestService implements BacktestService {
     private final LocalShardReplicas shards;
     private final Optional<BusinessCalendar> calendar;
     private final InstantSource clock;
+    private final ZoneId zone;
     /** Newest first. */
     private final List<BacktestJob> jobs = new ArrayList<>();
 
@@ -39,7 +40,9 @@ public final class DefaultBacktestService implements BacktestService {
             DefaultModelService models,
             LocalShardReplicas shards,
             Optional<BusinessCalendar> calendar,
-            InstantSource clock) {
+            InstantSource clock,
+            ZoneId zone) {
+        this.zone = zone;
         this.models = models;
         this.shards = shards;
         this.calendar = calendar;
@@ -56,7 +59,7 @@ public final class DefaultBacktestService implements BacktestService {
                 service,
                 new SimulationPlan(service, models.files(baseline)),
                 new SimulationPlan(service, request.files()),
-                new CaseSimulator.Context(new FeelEvaluator(), calendar, new ObservedStepStatistics(), now));
+                new CaseSimulator.Context(zone, calendar, new ObservedStepStatistics(), now));
         List<ShardReplica> running = shards.all();
         List<String> skipped = shards.main().read(JurisdictionMap::read).byShard().keySet().stream()
                 .filter(name -> running.stream().noneMatch(shard -> shard.name().equals(name)))

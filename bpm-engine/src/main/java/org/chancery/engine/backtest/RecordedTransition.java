@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.chancery.engine.expression.DecisionOutcome;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.CaseValues;
 import org.chancery.engine.value.StoredVariable;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
@@ -128,15 +129,25 @@ record RecordedTransition(long leaf, Instant at, int version, JsonNode members, 
             values.put(
                     path,
                     verifiedValues.containsKey(path)
-                            ? ParsedRecord.toValue(JsonCodec.parse(verifiedValues.get(path)))
+                            ? CaseValueCodec.read(verifiedValues.get(path))
                             : SimulatedVariables.UNKNOWN);
         }
         return values;
     }
 
+    /** Returns whether this decision's recorded rules and outputs are those of the outcome. */
+    boolean matches(DecisionOutcome outcome) {
+        Map<String, Object> expected = new HashMap<>(Map.of("rules", outcome.rules()));
+        outcome.outputs().forEach((name, value) -> expected.put("outputs." + name, value));
+        return decisionValues().entrySet().stream()
+                .filter(entry -> !entry.getKey().startsWith("inputs."))
+                .allMatch(entry -> entry.getValue() != SimulatedVariables.UNKNOWN
+                        && CaseValues.areEqual(entry.getValue(), expected.get(entry.getKey())));
+    }
+
     private static Map<String, Object> toMap(JsonNode object) {
         Map<String, Object> members = new LinkedHashMap<>();
-        object.forEachEntry((name, value) -> members.put(name, ParsedRecord.toValue(value)));
+        object.forEachEntry((name, value) -> members.put(name, CaseValueCodec.decode(value)));
         return members;
     }
 }

@@ -1,8 +1,5 @@
 package org.chancery.engine.backtest;
 
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -75,9 +72,7 @@ final class SimulatedVariables {
         Map<String, Object> resolved = new HashMap<>();
         return new EvaluationFacts(resolved, name -> {
             Object value = read(name);
-            // convert dates as the engine does for FEEL
-            resolved.put(
-                    name, value instanceof Instant at ? LocalDateTime.ofInstant(at, ZoneId.systemDefault()) : value);
+            resolved.put(name, value);
             return value == UNKNOWN;
         });
     }

@@ -1,6 +1,5 @@
 package org.chancery.engine.backtest;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,10 +110,7 @@ final class SimulationDiff {
         result.decisions.forEach(decided -> decided.outputs()
                 .forEach((name, value) -> all.computeIfAbsent(
                                 decided.decision().id() + "/" + name, key -> new ArrayList<>())
-                        .add(RecordedValues.format(
-                                value instanceof Double number && Double.isFinite(number)
-                                        ? BigDecimal.valueOf(number)
-                                        : value))));
+                        .add(RecordedValues.format(value))));
         return all;
     }
 

@@ -4,21 +4,19 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.engine.BacktestService.Reason;
-import org.chancery.engine.conformance.DmnDecision;
-import org.chancery.engine.conformance.EvaluationFacts;
 import org.chancery.engine.conformance.ExpressionResult;
 import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.ModelExpression;
 import org.chancery.engine.conformance.ProcessNode;
+import org.chancery.engine.expression.DecisionOutcome;
+import org.chancery.engine.expression.DmnDecision;
 
 /** Evaluates the conditions, mappings, timers and decisions of one simulation, within a budget. */
 final class SimulationEvaluator {
@@ -26,10 +24,8 @@ final class SimulationEvaluator {
     private static final Pattern VARIABLE = Pattern.compile("\\s*[#$]\\{\\s*([A-Za-z_]\\w*)\\s*}\\s*");
     private static final Set<String> LITERALS = Set.of("true", "false", "null");
 
-    /** Counts token moves, expressions and table cells. A business registration uses a few hundred. */
+    /** Counts token moves, expressions and decisions. A business registration uses a few hundred. */
     private static final int BUDGET = 50_000;
-
-    private static final int MAX_CHAIN_LENGTH = 100;
 
     private final FeelEvaluator feel;
     private final SimulationPlan model;
@@ -57,12 +53,14 @@ final class SimulationEvaluator {
                 .sorted()
                 .findFirst()
                 .map(fact -> new UndecidedException(Reason.UNKNOWN_FACT, element, fact))
-                .orElseGet(() -> new UndecidedException(Reason.NOT_INTERPRETED, element));
+                .orElseGet(() -> new UndecidedException(
+                        result.reason().equals("failed") ? Reason.STUCK : Reason.NOT_INTERPRETED, element));
     }
 
     boolean evaluateCondition(ModelExpression condition, SimulatedVariables variables, String element) {
         consumeBudget(1, element);
-        if (requireKnown(feel.evaluate(condition, variables.facts()), element) instanceof Boolean satisfied) {
+        if (Objects.requireNonNullElse(requireKnown(feel.evaluate(condition, variables.facts()), element), false)
+                instanceof Boolean satisfied) {
             return satisfied;
         }
         throw new UndecidedException(Reason.STUCK, element);
@@ -118,27 +116,18 @@ final class SimulationEvaluator {
     }
 
     /** Evaluates a step's decision after its required decisions, and appends each result to the list. */
-    EvaluatedDecision decide(ProcessNode step, SimulatedVariables variables, List<EvaluatedDecision> all) {
-        decide(step.decisionCall().decision(), step.id(), variables.newChildScope(), all, new HashSet<>());
+    DecisionOutcome decide(ProcessNode step, SimulatedVariables variables, Instant now, List<DecisionOutcome> all) {
+        DmnDecision decision = model.decisions.get(step.decisionCall().decision());
+        if (decision == null) {
+            throw new UndecidedException(Reason.NOT_INTERPRETED, step.id());
+        }
+        consumeBudget(decision.evaluationOrder().size(), step.id());
+        requireKnown(
+                feel.compute(
+                        () -> decision.inputs().keySet(),
+                        variables.facts(),
+                        given -> all.addAll(decision.evaluateWithRequirements(given, now))),
+                step.id());
         return all.getLast();
-    }
-
-    private void decide(
-            String key, String element, SimulatedVariables variables, List<EvaluatedDecision> all, Set<String> seen) {
-        DmnDecision decision = model.decisions.get(key);
-        if (decision == null || seen.size() > MAX_CHAIN_LENGTH) {
-            throw new UndecidedException(Reason.NOT_INTERPRETED, element);
-        }
-        if (!seen.add(key)) {
-            return;
-        }
-        decision.required().stream().sorted().forEach(required -> decide(required, element, variables, all, seen));
-        consumeBudget((long) (decision.rows().size() + 1) * (decision.inputs().size() + 1), element);
-        EvaluationFacts facts = variables.facts();
-        Map<String, ExpressionResult> inputs = new HashMap<>();
-        decision.inputs().forEach(input -> inputs.put(input.id(), feel.evaluate(input.expression(), facts)));
-        EvaluatedDecision decided = EvaluatedDecision.of(feel, element, decision, inputs, facts);
-        decided.exported().forEach((name, value) -> variables.setLocal(new StepEffect.Assigned(name, value, false)));
-        all.add(decided);
     }
 }

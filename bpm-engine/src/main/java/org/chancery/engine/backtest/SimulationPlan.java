@@ -14,11 +14,12 @@ import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.engine.conformance.ModelDom;
 import org.chancery.engine.conformance.ProcessModel;
 import org.chancery.engine.conformance.ProcessModelParser;
 import org.chancery.engine.conformance.ProcessNode;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ElementTemplateHandler;
@@ -49,7 +50,8 @@ final class SimulationPlan {
         hash = files.hash();
         files.filterBySuffix(".form").forEach(this::parseForm);
         files.filterBySuffix(".dmn")
-                .forEach((name, text) -> decisions.putAll(read(name, () -> DmnDecision.read(utf8(text)))));
+                .forEach((name, text) -> decisions.putAll(
+                        read(name, () -> DmnModel.parse(utf8(text)).decisions())));
         files.filterBySuffix(".bpmn").forEach((name, text) -> parseProcess(service, name, text));
         if (model == null) {
             throw new NotPermitted("backtest.no-process", Map.of("service", service));
@@ -108,7 +110,7 @@ final class SimulationPlan {
     private static <T> T read(String name, Supplier<T> reader) {
         try {
             return reader.get();
-        } catch (ModelException | EngineException.Failed | StackOverflowError e) {
+        } catch (ModelException | EngineException | StackOverflowError e) {
             throw unreadable(name);
         }
     }

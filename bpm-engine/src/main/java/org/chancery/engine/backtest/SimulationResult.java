@@ -13,6 +13,7 @@ import org.chancery.engine.BacktestService.Assumption;
 import org.chancery.engine.BacktestService.Uncertainty;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.conformance.ProcessNode;
+import org.chancery.engine.expression.DecisionOutcome;
 
 /** The outcome of one simulation of a case. */
 final class SimulationResult {
@@ -27,7 +28,7 @@ final class SimulationResult {
     /** The variables visible to a Java handler or external worker in each execution, by element. */
     final Map<String, List<Map<String, StepEffect.Assigned>>> handlerInputs = new TreeMap<>();
 
-    final List<EvaluatedDecision> decisions = new ArrayList<>();
+    final List<DecisionOutcome> decisions = new ArrayList<>();
     final Set<Assumption> assumptions = new HashSet<>();
 
     Status status = Status.OPEN;
@@ -93,14 +94,13 @@ final class SimulationResult {
 
     /** Compares the decisions. Those with different keys may occur in any order. */
     private boolean matchesDecisions(RecordedCase recordedCase) {
-        List<EvaluatedDecision> unmatched = new ArrayList<>(decisions);
+        List<DecisionOutcome> unmatched = new ArrayList<>(decisions);
         for (RecordedTransition transition : recordedCase.decisions) {
             String key = transition.members().path("decision").path("key").asText();
-            Optional<EvaluatedDecision> next = unmatched.stream()
+            Optional<DecisionOutcome> next = unmatched.stream()
                     .filter(decided -> decided.decision().id().equals(key))
                     .findFirst();
-            if (next.filter(decided -> decided.matches(transition.decisionValues()))
-                    .isEmpty()) {
+            if (next.filter(transition::matches).isEmpty()) {
                 return false;
             }
             unmatched.remove(next.get());

@@ -55,9 +55,9 @@ final class CaseReplayer {
      */
     private long checkableUntil = Long.MAX_VALUE;
 
-    CaseReplayer(String caseName, VerifiedModelCache models, FeelEvaluator feel, DeploymentTracker deployments) {
+    CaseReplayer(String caseName, VerifiedModelCache models, DeploymentTracker deployments) {
         this.models = models;
-        this.feel = feel;
+        feel = new FeelEvaluator(state::zone);
         this.deployments = deployments;
         findings = new FindingCollector(caseName);
         timers = new EventTimingChecker(state, feel, findings);
@@ -161,7 +161,8 @@ final class CaseReplayer {
             case "variable" -> applyVariables(step);
             case "decision" ->
                 scopeOf(step)
-                        .ifPresent(scope -> new DecisionChecker(models, deployments, feel, recordState, findings)
+                        .ifPresent(scope -> new DecisionChecker(
+                                        models, deployments, feel, variables, recordState, findings)
                                 .check(step, scope));
             case "modified", "migrated", "moved" -> {
                 if (!new InterventionChecker(state, recordState, models, findings).check(step)) {
@@ -192,6 +193,7 @@ final class CaseReplayer {
         last.filter(step -> findings.hasDeviationAt(step.leaf()))
                 .ifPresent(
                         step -> step.actor().ifPresent(actor -> state.deviatingActors.put(step.leaf(), actor.key())));
+        feel.resetBudget();
         recordState = new RecordCheckState();
         last = Optional.empty();
         variables = new VariableChecker(state, recordState, feel, findings);

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import org.camunda.feel.api.FeelEngineApi;
+import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.value.CaseValues;
 import org.operaton.bpm.model.bpmn.Bpmn;
 
 /**
@@ -24,8 +25,8 @@ import org.operaton.bpm.model.bpmn.Bpmn;
  */
 final class CheckerRulesDigest {
 
-    private static final String PACKAGE =
-            CheckerRulesDigest.class.getPackageName().replace('.', '/') + "/";
+    private static final List<Class<?>> PACKAGES =
+            List.of(CheckerRulesDigest.class, FeelExpression.class, CaseValues.class);
 
     private static final Optional<String> DIGEST = compute();
 
@@ -38,21 +39,27 @@ final class CheckerRulesDigest {
 
     private static Optional<String> compute() {
         try {
-            URL classUrl = CheckerRulesDigest.class.getResource(CheckerRulesDigest.class.getSimpleName() + ".class");
-            Map<String, String> parts = classUrl == null ? Map.of() : parts(classUrl);
+            Map<String, String> parts = new TreeMap<>();
+            for (Class<?> member : PACKAGES) {
+                URL classUrl = member.getResource(member.getSimpleName() + ".class");
+                parts.putAll(
+                        classUrl == null
+                                ? Map.of()
+                                : parts(classUrl, member.getPackageName().replace('.', '/') + "/"));
+            }
             return parts.isEmpty() ? Optional.empty() : Optional.of(digest(parts));
         } catch (IOException | URISyntaxException e) {
             return Optional.empty();
         }
     }
 
-    private static Map<String, String> parts(URL classUrl) throws IOException, URISyntaxException {
+    private static Map<String, String> parts(URL classUrl, String path) throws IOException, URISyntaxException {
         Map<String, String> parts = new TreeMap<>();
         if (classUrl.openConnection() instanceof JarURLConnection jar) {
             jar.setUseCaches(false); // otherwise closing it would close a shared cached instance
             try (JarFile file = jar.getJarFile()) {
                 file.stream()
-                        .filter(entry -> entry.getName().startsWith(PACKAGE) && !entry.isDirectory())
+                        .filter(entry -> entry.getName().startsWith(path) && !entry.isDirectory())
                         .forEach(entry -> parts.put(entry.getName(), entry.getCrc() + " " + entry.getSize()));
             }
         } else if (classUrl.getProtocol().equals("file")) {
@@ -72,7 +79,7 @@ final class CheckerRulesDigest {
 
     /** Returns the libraries' file names, which include their versions. */
     private static List<String> libraries() {
-        return Stream.of(FeelEngineApi.class, Bpmn.class, CronParser.class)
+        return Stream.of(FeelExpression.LIBRARY, Bpmn.class, CronParser.class)
                 .map(type -> Optional.ofNullable(type.getProtectionDomain().getCodeSource())
                         .map(CodeSource::getLocation)
                         .map(URL::toString)

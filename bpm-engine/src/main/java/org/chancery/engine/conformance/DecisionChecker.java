@@ -1,16 +1,21 @@
 package org.chancery.engine.conformance;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import org.chancery.engine.conformance.DmnEvaluator.Hit;
-import org.chancery.engine.conformance.DmnEvaluator.Outcome;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.chancery.engine.expression.DecisionOutcome;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.FeelEnvironment;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.CaseValues;
 
 /** Checks a recorded decision against its table: inputs, matched rules and outputs. */
 final class DecisionChecker {
@@ -18,6 +23,7 @@ final class DecisionChecker {
     private final VerifiedModelCache models;
     private final DeploymentTracker deployments;
     private final FeelEvaluator feel;
+    private final VariableChecker variables;
     private final RecordCheckState recordState;
     private final FindingCollector findings;
 
@@ -25,49 +31,64 @@ final class DecisionChecker {
             VerifiedModelCache models,
             DeploymentTracker deployments,
             FeelEvaluator feel,
+            VariableChecker variables,
             RecordCheckState recordState,
             FindingCollector findings) {
         this.models = models;
         this.deployments = deployments;
         this.feel = feel;
+        this.variables = variables;
         this.recordState = recordState;
         this.findings = findings;
     }
 
     void check(RecordStep step, ReplayScope scope) {
-        Map<String, Object> recorded = step.object("decision");
-        ModelRef ref = reference(recorded);
-        String key = ref.key();
+        ModelRef ref = reference(step.object("decision"));
+        ProcessNode.DecisionCall call =
+                scope.model.node(step.element()).map(ProcessNode::decisionCall).orElse(ProcessNode.DecisionCall.NONE);
+        ExpressionResult result = findDecision(step, scope, ref, call)
+                .map(decision -> reevaluate(step, decision, earlierInEvaluation(step.element(), call.decision())))
+                .orElseGet(() -> ExpressionResult.missing(Set.of(ref.key())));
+        Optional<DecisionOutcome> outcome = Optional.ofNullable((DecisionOutcome) result.value());
+        recordState
+                .decisions
+                .computeIfAbsent(step.element(), element -> new ArrayList<>())
+                .add(new RecordCheckState.DecisionStep(ref, outcome));
+        if (ref.key().equals(call.decision())) {
+            variables.onDecision(
+                    outcome.map(known -> ExpressionResult.of(known.rows())).orElse(result),
+                    outcome.map(known ->
+                                    feel.compute(Set::of, scope.evaluationFacts(), unused -> known.map(call.mapping())))
+                            .orElse(result));
+        }
+    }
+
+    private Optional<DmnDecision> findDecision(
+            RecordStep step, ReplayScope scope, ModelRef ref, ProcessNode.DecisionCall call) {
         if (isWrongVersion(step, scope, ref)) {
-            findings.addDeviation(
-                    step,
-                    step.element(),
-                    "other-decision",
-                    Map.of("decision", key + " " + RecordedValues.format(recorded.get("version")) + " " + ref.hash()));
-            remember(step, ref, Map.of(), Map.of(), false);
-            return;
+            reportOtherDecision(step, ref);
+            return Optional.empty();
         }
-        Optional<Map<String, DmnDecision>> file = models.decisions(ref.hash());
-        Optional<DmnDecision> decision = file.map(decisions -> decisions.get(key));
-        if (decision.isEmpty()) {
+        Map<String, DmnDecision> file = models.decisions(ref.hash()).orElse(Map.of());
+        DmnDecision decision = file.get(ref.key());
+        if (decision == null) {
             findings.addUnchecked(step, step.element(), "model-missing", Set.of());
-            remember(step, ref, Map.of(), Map.of(), false);
-            return;
+        } else if (variables.factsAt(step).isEmpty()
+                || !file.containsKey(call.decision())
+                || !file.get(call.decision()).evaluationOrder().contains(decision)) {
+            findings.addDeviation(step, step.element(), "other-decision", Map.of("decision", ref.key()));
+        } else {
+            return Optional.of(decision);
         }
-        boolean expected = scope.model
-                .node(step.element())
-                .filter(node -> dependsOn(file.get(), node.decisionCall().decision(), key, new HashSet<>()))
-                .isPresent();
-        if (!expected) {
-            findings.addDeviation(step, step.element(), "other-decision", Map.of("decision", key));
-        }
-        String root = scope.model
-                .node(step.element())
-                .map(node -> node.decisionCall().decision())
-                .orElse("");
-        List<RecordCheckState.DecisionStep> before = earlierInEvaluation(step.element(), root);
-        checkRequiredDecisions(step, before, file.get(), decision.get(), ref);
-        reevaluate(step, scope, decision.get(), recorded, before);
+        return Optional.empty();
+    }
+
+    private void reportOtherDecision(RecordStep step, ModelRef ref) {
+        findings.addDeviation(
+                step,
+                step.element(),
+                "other-decision",
+                Map.of("decision", ref.key() + " " + ref.version() + " " + ref.hash()));
     }
 
     private static ModelRef reference(Map<String, Object> recorded) {
@@ -83,28 +104,6 @@ final class DecisionChecker {
             from--;
         }
         return all.subList(from, all.size());
-    }
-
-    /** Checks that required decisions were evaluated earlier in the same evaluation, from the same file. */
-    private void checkRequiredDecisions(
-            RecordStep step,
-            List<RecordCheckState.DecisionStep> before,
-            Map<String, DmnDecision> file,
-            DmnDecision decision,
-            ModelRef ref) {
-        decision.required().stream().filter(file::containsKey).sorted().forEach(key -> {
-            Optional<ModelRef> last = before.stream()
-                    .map(RecordCheckState.DecisionStep::decision)
-                    .filter(known -> known.key().equals(key))
-                    .reduce((first, next) -> next);
-            if (last.isEmpty()) {
-                findings.addDeviation(step, step.element(), "decision-missing", Map.of("decision", key));
-            } else if (!last.get().hash().equals(ref.hash())) {
-                String recorded =
-                        key + " " + last.get().version() + " " + last.get().hash();
-                findings.addDeviation(step, step.element(), "other-decision", Map.of("decision", recorded));
-            }
-        });
     }
 
     /** Returns whether the table was never deployed or is not the version that the task is bound to. */
@@ -125,182 +124,118 @@ final class DecisionChecker {
         return bound.filter(expected -> !expected).isPresent();
     }
 
-    /** Returns whether a decision is the task's own or one that it transitively requires. */
-    private static boolean dependsOn(Map<String, DmnDecision> file, String from, String key, Set<String> seen) {
-        return from.equals(key)
-                || seen.add(from)
-                        && file.containsKey(from)
-                        && file.get(from).required().stream().anyMatch(next -> dependsOn(file, next, key, seen));
-    }
-
-    private void reevaluate(
-            RecordStep step,
-            ReplayScope scope,
-            DmnDecision decision,
-            Map<String, Object> recorded,
-            List<RecordCheckState.DecisionStep> before) {
-        Map<String, Object> values = scope.visibleFacts();
-        Set<String> publicNames = new HashSet<>(scope.model.publicFacts());
-        earlierOutputs(before).forEach((name, result) -> {
-            publicNames.add(name);
-            if (result.known()) {
-                values.put(name, result.value());
-            } else {
-                publicNames.remove(name);
-                values.remove(name);
-            }
-        });
-        EvaluationFacts facts = EvaluationFacts.of(values, publicNames);
-        Map<String, ExpressionResult> inputs = checkInputs(step, decision, object(recorded, "inputs"), facts);
-        DmnEvaluator evaluator = new DmnEvaluator(feel, decision, inputs, facts);
-        Outcome outcome = evaluator.evaluate();
-        if (recorded.get("rules") instanceof List<?> rules) {
-            checkRules(step, decision, outcome, rules);
-        } else if (!outcome.isKnown()) {
-            findings.addUnchecked(step, step.element(), outcome.reason(), outcome.missing());
+    /** Recomputes a decision from the case's facts, never from its recorded inputs. The value is its outcome. */
+    private ExpressionResult reevaluate(
+            RecordStep step, DmnDecision decision, List<RecordCheckState.DecisionStep> before) {
+        Map<String, Object> recorded = step.object("decision");
+        Map<String, Object> results = new HashMap<>();
+        Set<String> unknown = new HashSet<>();
+        for (DmnDecision required : decision.requirements()) {
+            findRequired(step, required, before)
+                    .ifPresentOrElse(
+                            outcome -> results.putAll(outcome.exported()),
+                            () -> unknown.addAll(required.exportedNames()));
         }
-        Map<String, ExpressionResult> results = new LinkedHashMap<>();
-        decision.outputs()
-                .forEach(output -> results.put(
-                        output.name(),
-                        outcome.isKnown()
-                                ? evaluator.output(outcome, output.name())
-                                : new ExpressionResult(null, outcome.missing(), outcome.reason())));
-        checkOutputs(step, outcome, results, object(recorded, "outputs"), recorded.containsKey("rules"));
-        boolean multiValued =
-                decision.hitPolicy().equals("COLLECT") || decision.hitPolicy().equals("RULE ORDER");
-        remember(
-                step,
-                reference(recorded),
-                results,
-                evaluator.exportedOutputs(outcome),
-                multiValued && decision.aggregation().isEmpty());
+        results.keySet().removeAll(unknown);
+        EvaluationFacts visible = variables.factsAt(step).orElseThrow();
+        EvaluationFacts facts = new EvaluationFacts(
+                visible.values(), visible.withheld().or(unknown::contains).and(name -> !results.containsKey(name)));
+        Instant time = checkTime(step);
+        Function<Function<FeelEnvironment, Object>, ExpressionResult> evaluator = part -> feel.compute(
+                decision::variableNames,
+                facts,
+                given -> part.apply(given.at(time).with(results)));
+
+        Map<String, Object> inputs = object(recorded, "inputs");
+        decision.recordedInputs().stream()
+                .filter(input -> inputs.containsKey(input.name()))
+                .forEach(input ->
+                        compare(step, "input", input.name(), inputs.get(input.name()), evaluator.apply(input.value())));
+        ExpressionResult result = evaluator.apply(decision::evaluate);
+        if (result.value() instanceof DecisionOutcome outcome) {
+            checkRules(step, decision, rules -> outcome.rules());
+            object(recorded, "outputs")
+                    .forEach((name, value) -> compare(
+                            step,
+                            "output",
+                            name,
+                            value,
+                            ExpressionResult.of(outcome.outputs().get(name))));
+        } else { // only a rule with a visible condition that fails is provably wrong
+            checkRules(
+                    step,
+                    decision,
+                    rules -> rules.stream()
+                            .filter(rule -> decision.conditionsOf(rule).stream()
+                                    .noneMatch(
+                                            cell -> evaluator.apply(cell::test).isFalse()))
+                            .toList());
+            findings.addUnchecked(step, step.element(), result);
+        }
+        return result;
     }
 
-    /** Returns the outputs of all earlier decisions in the evaluation, including those not directly required. */
-    private static Map<String, ExpressionResult> earlierOutputs(List<RecordCheckState.DecisionStep> before) {
-        Map<String, ExpressionResult> results = new HashMap<>();
-        before.forEach(known -> results.putAll(known.exported()));
-        return results;
+    /** Checks that a required decision was evaluated earlier in the same evaluation, from the same file. */
+    private Optional<DecisionOutcome> findRequired(
+            RecordStep step, DmnDecision required, List<RecordCheckState.DecisionStep> before) {
+        Optional<RecordCheckState.DecisionStep> last = before.reversed().stream()
+                .filter(known -> known.key().equals(required.id()))
+                .findFirst();
+        if (last.isEmpty()) {
+            findings.addDeviation(step, step.element(), "decision-missing", Map.of("decision", required.id()));
+        } else if (!last.get().decision().hash().equals(step.object("decision").get("model"))) {
+            reportOtherDecision(step, last.get().decision());
+        }
+        return last.flatMap(RecordCheckState.DecisionStep::outcome);
     }
 
-    /** Checks each recorded input against the value computed from earlier facts. */
-    private Map<String, ExpressionResult> checkInputs(
-            RecordStep step, DmnDecision decision, Map<String, Object> recorded, EvaluationFacts facts) {
-        Map<String, ExpressionResult> inputs = new HashMap<>();
-        for (DmnDecision.Input input : decision.inputs()) {
-            String name = decision.recordedName(input);
-            ExpressionResult computed = input.expression().text().isBlank()
-                    ? ExpressionResult.unknown("language")
-                    : feel.evaluate(input.expression(), facts);
-            if (!recorded.containsKey(name)) {
-                inputs.put(input.id(), ExpressionResult.missing(Set.of(name)));
-                continue;
-            }
-            Object value = recorded.get(name);
-            if (computed.known() && !RecordedValues.areEqual(computed.value(), value)) {
+    /** Returns the time that the decision read, which must be close to the record's. */
+    private Instant checkTime(RecordStep step) {
+        Instant time =
+                step.object("decision").get("time") instanceof String text ? Instant.parse(text) : step.recorded();
+        if (Duration.between(time, step.recorded()).abs().compareTo(RecordStep.MAX_TIME_SKEW) > 0) {
+            compare(
+                    step,
+                    "input",
+                    DmnDecision.TIME,
+                    time.toString(),
+                    ExpressionResult.of(step.recorded().toString()));
+        }
+        return time;
+    }
+
+    private void checkRules(RecordStep step, DmnDecision decision, UnaryOperator<List<String>> expectation) {
+        if (step.object("decision").get("rules") instanceof List<?> rules) {
+            List<String> recorded = rules.stream().map(String::valueOf).toList();
+            List<String> expected = expectation.apply(recorded);
+            if (!recorded.equals(expected)) {
                 findings.addDeviation(
                         step,
                         step.element(),
-                        "input-differs",
-                        Map.of(
-                                "input",
-                                name,
-                                "told",
-                                RecordedValues.format(value),
-                                "expected",
-                                RecordedValues.format(computed.value())));
+                        "rows-differ",
+                        Map.of("decision", decision.id(), "told", format(recorded), "expected", format(expected)));
             }
-            // a recorded input that cannot be verified is treated as unknown
-            inputs.put(
-                    input.id(),
-                    !computed.known()
-                            ? computed
-                            : input.type().startsWith("date")
-                                    ? ExpressionResult.unknown("date")
-                                    : ExpressionResult.of(value));
         }
-        return inputs;
     }
 
-    private void checkRules(RecordStep step, DmnDecision decision, Outcome outcome, List<?> recorded) {
-        Set<String> rows = new TreeSet<>();
-        recorded.forEach(row -> rows.add(String.valueOf(row)));
-        Set<String> expected = new TreeSet<>();
-        outcome.hits().forEach(hit -> expected.add(hit.row()));
-        if (outcome.isKnown() ? !rows.equals(expected) : isImpossible(decision, outcome, rows, expected)) {
+    /** @param side {@code input} or {@code output} */
+    private void compare(RecordStep step, String side, String name, Object encoded, ExpressionResult expected) {
+        Object recorded = CaseValueCodec.decode(encoded);
+        if (!expected.known()) {
+            findings.addUnchecked(step, step.element(), expected);
+        } else if (!CaseValues.areEqual(recorded, expected.value())) {
             findings.addDeviation(
                     step,
                     step.element(),
-                    "rows-differ",
-                    Map.of("decision", decision.id(), "told", format(rows), "expected", format(expected)));
-        } else if (!outcome.isKnown()) {
-            findings.addUnchecked(step, step.element(), outcome.reason(), outcome.missing());
+                    side.equals("input") ? "input-differs" : "output-differs",
+                    Map.of(
+                            side,
+                            name,
+                            "told",
+                            RecordedValues.format(recorded),
+                            "expected",
+                            RecordedValues.format(expected.value())));
         }
-    }
-
-    /** With uncertain rules, only a recorded rule that cannot match, or a missing one that must, is provably wrong. */
-    private static boolean isImpossible(
-            DmnDecision decision, Outcome outcome, Set<String> recorded, Set<String> certain) {
-        Set<String> possible = new HashSet<>(certain);
-        possible.addAll(outcome.uncertain());
-        return !possible.containsAll(recorded)
-                || !decision.hitPolicy().equals("FIRST") && !recorded.containsAll(certain);
-    }
-
-    private void checkOutputs(
-            RecordStep step,
-            Outcome outcome,
-            Map<String, ExpressionResult> results,
-            Map<String, Object> recorded,
-            boolean byRow) {
-        recorded.forEach((name, value) -> {
-            ExpressionResult expected = byRow && outcome.isKnown()
-                    ? outputsPerRule(outcome, name)
-                    : results.getOrDefault(name, ExpressionResult.of(null));
-            if (expected.known() && !RecordedValues.areEqual(expected.value(), value)) {
-                findings.addDeviation(
-                        step,
-                        step.element(),
-                        "output-differs",
-                        Map.of(
-                                "output",
-                                name,
-                                "told",
-                                RecordedValues.format(value),
-                                "expected",
-                                RecordedValues.format(expected.value())));
-            } else if (!expected.known() && outcome.isKnown()) {
-                findings.addUnchecked(step, step.element(), expected);
-            }
-        });
-    }
-
-    /** Returns an output as it is recorded when rules are public: one value per matched rule. */
-    private static ExpressionResult outputsPerRule(Outcome outcome, String name) {
-        List<Object> values = new ArrayList<>();
-        for (Hit hit : outcome.hits()) {
-            ExpressionResult result = hit.outputs().get(name);
-            if (result != null && !result.known()) {
-                return result;
-            }
-            if (result != null) {
-                values.add(result.value() == null ? "null" : result.value());
-            }
-        }
-        return ExpressionResult.of(values.size() == 1 ? values.getFirst() : values);
-    }
-
-    private void remember(
-            RecordStep step,
-            ModelRef decision,
-            Map<String, ExpressionResult> results,
-            Map<String, ExpressionResult> exported,
-            boolean multiValued) {
-        recordState
-                .decisions
-                .computeIfAbsent(step.element(), element -> new ArrayList<>())
-                .add(new RecordCheckState.DecisionStep(step, decision, results, exported, multiValued));
     }
 
     @SuppressWarnings("unchecked")
@@ -308,7 +243,7 @@ final class DecisionChecker {
         return recorded.get(member) instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
     }
 
-    private static String format(Set<String> rows) {
+    private static String format(List<String> rows) {
         return rows.isEmpty() ? "-" : String.join(", ", rows);
     }
 }

@@ -16,7 +16,7 @@ import org.chancery.ledger.LedgerException;
 public final class LedgerConformance {
 
     private final VerifiedModelCache models;
-    private final FeelEvaluator feel = new FeelEvaluator();
+
     private final TrackedCaseCache cases;
     private final DeploymentTracker deployments = new DeploymentTracker();
     private final LedgerTimeTracker times = new LedgerTimeTracker();
@@ -50,8 +50,7 @@ public final class LedgerConformance {
         models = new VerifiedModelCache(store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known))
                 .orElse(modelSource));
         cases = new TrackedCaseCache(
-                name -> new CaseReplayTracker(
-                        name, new CaseReplayer(name, models, feel, deployments), deployments, times),
+                name -> new CaseReplayTracker(name, new CaseReplayer(name, models, deployments), deployments, times),
                 store,
                 limit);
     }

@@ -222,18 +222,9 @@ public final class ProcessModelParser {
     }
 
     private static ProcessNode.DecisionCall parseDecisionCall(DomElement element) {
-        Map<String, ModelExpression> outputs = new LinkedHashMap<>();
-        ModelDom.extensions(element, "outputParameter").forEach(parameter -> {
-            Optional<DomElement> script = child(parameter, "script");
-            outputs.put(
-                    attribute(parameter, "name"),
-                    script.map(text -> new ModelExpression(ModelDom.text(text), attribute(text, "scriptFormat")))
-                            .orElseGet(() -> new ModelExpression(ModelDom.text(parameter), "")));
-        });
-        boolean single = extension(element, "mapDecisionResult").equals("singleEntry");
         return new ProcessNode.DecisionCall(
                 extension(element, "decisionRef"),
-                single ? extension(element, "resultVariable") : "",
-                Map.copyOf(outputs));
+                extension(element, "resultVariable"),
+                extension(element, "mapDecisionResult"));
     }
 }

@@ -1,7 +1,6 @@
 package org.chancery.engine.conformance;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -116,9 +115,9 @@ public record ProcessNode(
         static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of());
     }
 
-    /** The decision that a business rule task calls, and its output mappings: FEEL over decisionResult, by variable. */
-    public record DecisionCall(String decision, String result, Map<String, ModelExpression> outputs) {
-        static final DecisionCall NONE = new DecisionCall("", "", Map.of());
+    /** The decision that a business rule task calls, its result variable and its {@code mapDecisionResult}. */
+    public record DecisionCall(String decision, String result, String mapping) {
+        static final DecisionCall NONE = new DecisionCall("", "", "");
     }
 
     public boolean is(Kind... kinds) {

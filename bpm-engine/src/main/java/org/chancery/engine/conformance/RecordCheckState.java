@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.chancery.engine.expression.DecisionOutcome;
 
 /** The state collected from one record's transitions for a case, since a transaction is checked as a whole. */
 final class RecordCheckState {
@@ -67,17 +68,8 @@ final class RecordCheckState {
     /** The modifications and migrations in this record. */
     final List<ManualIntervention> interventions = new ArrayList<>();
 
-    /**
-     * A recorded decision with the outputs that the checker computed, by name.
-     *
-     * @param exported the outputs visible to later decisions in the same evaluation
-     */
-    record DecisionStep(
-            RecordStep step,
-            ModelRef decision,
-            Map<String, ExpressionResult> outputs,
-            Map<String, ExpressionResult> exported,
-            boolean multiValued) {
+    /** A recorded decision with the outcome that the checker computed, if it could. */
+    record DecisionStep(ModelRef decision, Optional<DecisionOutcome> outcome) {
         String key() {
             return decision.key();
         }

@@ -34,7 +34,7 @@ final class RecordEndChecker {
                 .flatMap(intervention -> intervention.unfulfilledElements(state).stream())
                 .forEach(id -> last.ifPresent(step -> findings.addDeviation(step, id, "not-carried-out", Map.of())));
         checkCancellations();
-        new DecisionResultChecker(recordState, feel, findings).check();
+        new DecisionResultChecker(recordState, findings).check();
         recordState.taken.forEach(taken -> SequenceFlowChecker.checkDeferred(feel, recordState, findings, taken));
         recordState.deferredFindings.stream()
                 .filter(deferred -> !recordState.isCancelledSince(deferred))

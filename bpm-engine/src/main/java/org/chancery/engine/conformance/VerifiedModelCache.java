@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
 import org.operaton.bpm.model.xml.ModelException;
 
 /** Fetches, parses and caches models by hash. A file with the wrong hash counts as missing. Not thread-safe. */
@@ -43,7 +46,7 @@ final class VerifiedModelCache {
     }
 
     Optional<Map<String, DmnDecision>> decisions(String hash) {
-        return load(hash, decisions, PARSED_DMN, DmnDecision::read);
+        return load(hash, decisions, PARSED_DMN, file -> DmnModel.parse(file).decisions());
     }
 
     /** Loads a model. Misses are not cached. */
@@ -84,7 +87,7 @@ final class VerifiedModelCache {
     private static <T> Optional<T> tryParse(byte[] text, Function<byte[], T> reader) {
         try {
             return Optional.of(reader.apply(text));
-        } catch (ModelException e) {
+        } catch (ModelException | EngineException e) {
             return Optional.empty();
         }
     }

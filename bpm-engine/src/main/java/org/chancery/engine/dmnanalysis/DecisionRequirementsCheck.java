@@ -1,7 +1,6 @@
 package org.chancery.engine.dmnanalysis;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,29 +21,27 @@ final class DecisionRequirementsCheck {
     DecisionRequirementsCheck(Element definitions) {
         this.definitions = definitions;
         for (Element decision : DmnDom.children(definitions, "decision")) {
-            required.put(decision.getAttribute("id"), targets(decision, "informationRequirement", "requiredDecision"));
+            required.put(decision.getAttribute("id"), DmnDom.references(decision, "requiredDecision"));
         }
     }
 
     void check(Element decision, DmnAnalysisBudget budget, DecisionFindingCollector report) {
-        reportMissing(decision, "informationRequirement", "requiredDecision", "decision", report);
-        reportMissing(decision, "informationRequirement", "requiredInput", "inputData", report);
-        reportMissing(decision, "authorityRequirement", "requiredAuthority", "knowledgeSource", report);
-        targets(decision, "knowledgeRequirement", "requiredKnowledge")
-                .forEach(id -> report.error("", "table.knowledge", Map.of("ref", id)));
+        reportMissing(decision, "requiredDecision", "decision", report);
+        reportMissing(decision, "requiredInput", "inputData", report);
+        reportMissing(decision, "requiredAuthority", "knowledgeSource", report);
+
         if (requiresItself(decision.getAttribute("id"), budget)) {
             report.error("", "table.cycle", Map.of());
         }
     }
 
-    private void reportMissing(
-            Element decision, String requirement, String reference, String kind, DecisionFindingCollector report) {
+    private void reportMissing(Element decision, String reference, String kind, DecisionFindingCollector report) {
         Set<String> present = ids.computeIfAbsent(
                 kind,
                 name -> DmnDom.children(definitions, name).stream()
                         .map(element -> element.getAttribute("id"))
                         .collect(Collectors.toSet()));
-        targets(decision, requirement, reference).stream()
+        DmnDom.references(decision, reference).stream()
                 .filter(id -> !present.contains(id))
                 .forEach(id -> report.error("", "table.requirement", Map.of("ref", id)));
     }
@@ -60,17 +57,5 @@ final class DecisionRequirementsCheck {
             }
         }
         return reached.contains(id);
-    }
-
-    /** The engine uses only the fragment after {@code #}. */
-    private static List<String> targets(Element decision, String requirement, String reference) {
-        List<String> targets = new ArrayList<>();
-        for (Element one : DmnDom.children(decision, requirement)) {
-            for (Element target : DmnDom.children(one, reference)) {
-                String href = target.getAttribute("href");
-                targets.add(href.substring(href.indexOf('#') + 1));
-            }
-        }
-        return targets;
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelCheckService.Result;
 import org.chancery.engine.expression.DmnDom;
+import org.chancery.engine.expression.DmnModel;
 import org.w3c.dom.Element;
 
 /**
@@ -21,7 +22,7 @@ public final class DecisionTableChecker {
     private static final int MAX_INPUTS = 200;
 
     private final DmnAnalysisBudget budget = new DmnAnalysisBudget();
-    private final FeelCellParser cells = new FeelCellParser(budget);
+    private FeelCellParser cells;
 
     /**
      * @param file the file name
@@ -30,6 +31,7 @@ public final class DecisionTableChecker {
     public Result check(String file, Element definitions) {
         List<Finding> errors = new ArrayList<>();
         List<Finding> warnings = new ArrayList<>();
+        cells = new FeelCellParser(DmnModel.newFeelParser(definitions));
         DecisionRequirementsCheck requirements = new DecisionRequirementsCheck(definitions);
         for (Element decision : DmnDom.children(definitions, "decision")) {
             DecisionFindingCollector report = new DecisionFindingCollector(file, decision, errors, warnings);
@@ -50,8 +52,14 @@ public final class DecisionTableChecker {
         String formula =
                 DmnDom.child(decision, "literalExpression").map(DmnDom::text).orElse("");
         if (table.isPresent()) {
-            analyse(parser.parse(table.get()), report);
-        } else if (formula.isEmpty()) {
+            analyse(
+                    parser.parse(table.get()),
+                    DmnDom.children(table.get(), "output").stream()
+                            .flatMap(output -> DmnDom.child(output, "defaultOutputEntry").stream())
+                            .anyMatch(entry -> !DmnDom.text(entry).isEmpty()),
+                    report);
+        } else if (formula.isEmpty()
+                && DmnDom.expressions(decision).equals(DmnDom.children(decision, "literalExpression"))) {
             report.error("", "table.no-logic", Map.of());
         } else {
             parser.checkExpression(formula);
@@ -59,7 +67,7 @@ public final class DecisionTableChecker {
     }
 
     /** Checks for errors first, so they are reported even if the gap search exhausts the budget. */
-    private void analyse(ParsedDecisionTable table, DecisionFindingCollector report) {
+    private void analyse(ParsedDecisionTable table, boolean hasDefault, DecisionFindingCollector report) {
         if (table.inputs().size() > MAX_INPUTS) {
             report.warning("", "table.too-large", Map.of());
             return;
@@ -70,7 +78,9 @@ public final class DecisionTableChecker {
                 .allMatch(cell -> cell instanceof ParsedCell.Blank || cell instanceof ParsedCell.UnaryTests);
         HitPolicyAnalyzer analyzer = new HitPolicyAnalyzer(table, space, budget, report);
         analyzer.reportOverlaps(areIndependent(space.columns(), report) && known);
-        analyzer.reportGaps();
+        if (!hasDefault) {
+            analyzer.reportGaps();
+        }
         analyzer.reportRedundantRules();
     }
 

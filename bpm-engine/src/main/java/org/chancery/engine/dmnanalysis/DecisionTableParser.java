@@ -4,14 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.chancery.engine.expression.DmnDom;
 import org.w3c.dom.Element;
 
 /** Parses a decision table and reports cells that are invalid FEEL or do not match their column (DMN 1.3 §8.3). */
 final class DecisionTableParser {
-
-    private static final Set<String> UNSUPPORTED_HIT_POLICIES = Set.of("PRIORITY", "OUTPUT ORDER");
 
     private final FeelCellParser cells;
     private final DmnAnalysisBudget budget;
@@ -25,15 +22,17 @@ final class DecisionTableParser {
 
     ParsedDecisionTable parse(Element table) {
         String policy = table.hasAttribute("hitPolicy") ? table.getAttribute("hitPolicy") : "UNIQUE";
-        if (UNSUPPORTED_HIT_POLICIES.contains(policy)) {
-            report.error("", "table.policy", Map.of("policy", policy));
-        }
+
         List<DmnColumn> inputs =
                 DmnDom.children(table, "input").stream().map(DmnColumn::input).toList();
         inputs.forEach(input -> checkExpression(input.expression()));
         List<ParsedCell> allowed = inputs.stream().map(this::parseAllowedValues).toList();
         List<DmnColumn> outputs =
-                DmnDom.children(table, "output").stream().map(this::parseOutput).toList();
+                DmnDom.children(table, "output").stream().map(DmnColumn::output).toList();
+        if (policy.matches("PRIORITY|OUTPUT ORDER")
+                && outputs.stream().allMatch(output -> output.allowed().isEmpty())) {
+            report.error("", "table.policy", Map.of("policy", policy));
+        }
         List<ParsedCell> results =
                 outputs.stream().map(this::parseAllowedValues).toList();
         List<ParsedRule> rows = new ArrayList<>();
@@ -66,19 +65,9 @@ final class DecisionTableParser {
 
     private record RuleRef(String id, int number) {}
 
-    private DmnColumn parseOutput(Element output) {
-        DmnColumn column = DmnColumn.output(output);
-        if (DmnDom.child(output, "defaultOutputEntry").isPresent()) {
-            report.error("", "table.default", Map.of("column", column.label()));
-        }
-        return column;
-    }
-
     private ParsedCell parseAllowedValues(DmnColumn column) {
         ParsedCell allowed = cells.parseTests(column.allowed());
-        if (allowed instanceof ParsedCell.AlwaysTrue) {
-            return new ParsedCell.Blank(); // "true, false" is harmless here: the engine never evaluates allowed values
-        }
+
         if (allowed instanceof ParsedCell.Invalid
                 || findTypeMismatch(allowed, column).isPresent()) {
             report.error("", "table.allowed", Map.of("column", column.label(), "text", column.allowed()));
@@ -112,12 +101,9 @@ final class DecisionTableParser {
                 findTypeMismatch(cell, column).filter(value -> !output || !isDateTimeString(value, column));
         if (cell instanceof ParsedCell.Invalid) {
             report.error(row.id(), "table.feel", details);
-        } else if (cell instanceof ParsedCell.AlwaysTrue) {
-            report.error(row.id(), "table.misread", details);
+
         } else if (mismatch.isPresent()) {
-            boolean day = mismatch.get().kind() == FeelConstant.Kind.DATE
-                    && column.type().equals("date");
-            report.error(row.id(), day ? "table.date" : "table.type", details);
+            report.error(row.id(), "table.type", details);
             return new ParsedCell.Invalid();
         } else if (output && column.isIntegral() && !cell.constants().allMatch(FeelConstant::isInteger)) {
             report.error(row.id(), "table.type", details);
@@ -132,13 +118,11 @@ final class DecisionTableParser {
     }
 
     private static Optional<FeelConstant> findTypeMismatch(ParsedCell cell, DmnColumn column) {
-        return column.kind()
-                .flatMap(kind ->
-                        cell.constants().filter(value -> value.kind() != kind).findFirst());
+        return cell.constants().filter(value -> !column.accepts(value.kind())).findFirst();
     }
 
     private static boolean isDateTimeString(FeelConstant value, DmnColumn column) {
-        return column.type().equals("date") && value.text().matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d.*");
+        return column.type().equals("date") && value.text().matches("\\d{4}-\\d\\d-\\d\\d(T\\d\\d:\\d\\d:\\d\\d.*)?");
     }
 
     /** A comparison may extend beyond the allowed values, but a literal must be one of them. */

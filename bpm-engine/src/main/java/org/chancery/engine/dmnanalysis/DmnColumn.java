@@ -37,14 +37,20 @@ record DmnColumn(String label, String expression, String type, String allowed) {
                 DmnDom.child(column, values).map(DmnDom::text).orElse(""));
     }
 
-    /** The engine converts the type "date" to a date and time, and does not convert unknown types. */
+    boolean accepts(FeelConstant.Kind constant) {
+        return type.equals("date")
+                ? constant == FeelConstant.Kind.DATE || constant == FeelConstant.Kind.MOMENT
+                : kind().orElse(constant) == constant;
+    }
+
+    /** Empty if the cells decide, as they do between days and moments in a column of type date. */
     Optional<FeelConstant.Kind> kind() {
         return Optional.ofNullable(
                 switch (type) {
                     case "number", "integer", "long", "double" -> FeelConstant.Kind.NUMBER;
                     case "string" -> FeelConstant.Kind.STRING;
                     case "boolean" -> FeelConstant.Kind.BOOLEAN;
-                    case "date" -> FeelConstant.Kind.MOMENT;
+
                     default -> null;
                 });
     }

@@ -47,9 +47,6 @@ sealed interface ParsedCell {
 
     record Invalid() implements ParsedCell {}
 
-    /** The engine treats {@code true} in brackets or before a comma as a test that matches any input. */
-    record AlwaysTrue() implements ParsedCell {}
-
     /**
      * The values between two bounds; a missing bound is infinite.
      *
@@ -64,14 +61,6 @@ sealed interface ParsedCell {
 
         static Interval of(FeelConstant value) {
             return new Interval(Optional.of(value), true, Optional.of(value), true, true);
-        }
-
-        static Interval below(FeelConstant high, boolean inclusive) {
-            return new Interval(Optional.empty(), false, Optional.of(high), inclusive, false);
-        }
-
-        static Interval above(FeelConstant low, boolean inclusive) {
-            return new Interval(Optional.of(low), inclusive, Optional.empty(), false, false);
         }
 
         boolean contains(FeelConstant value) {

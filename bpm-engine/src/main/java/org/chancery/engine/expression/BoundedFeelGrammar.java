@@ -133,6 +133,8 @@ final class BoundedFeelGrammar extends FEEL_1_1Parser {
 
             @Override
             public Token emit() {
+                // The grammar would read ==, =>, =< and <> as a comparison with a range.
+                FeelValues.requireType(!(getType() == EQUAL || getType() == LT) || "=<>".indexOf(_input.LA(1)) < 0);
                 open = switch (getType()) {
                     case LPAREN, LBRACK, LBRACE -> open + 1;
                     case RPAREN, RBRACK, RBRACE -> Math.max(0, open - 1);

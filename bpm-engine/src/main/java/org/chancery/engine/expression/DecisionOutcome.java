@@ -6,6 +6,7 @@ import java.util.Map;
 /**
  * The result of evaluating one decision. All values are case values, and may be null.
  *
+ * @param environment what the decision could read
  * @param rules the ids of the rules that the hit policy selected
  * @param rows the result as Camunda's {@code decisionResult}
  * @param outputs the value of each output; a list if the result may have several rows
@@ -13,6 +14,7 @@ import java.util.Map;
  */
 public record DecisionOutcome(
         DmnDecision decision,
+        FeelEnvironment environment,
         List<String> rules,
         List<Map<String, Object>> rows,
         Map<String, Object> outputs,

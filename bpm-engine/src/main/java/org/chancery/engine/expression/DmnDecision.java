@@ -80,11 +80,17 @@ public final class DmnDecision {
         return order.stream().map(file::get).toList();
     }
 
+    /** Returns the decisions that this one requires, directly or not. It sees their results and no others. */
+    public List<DmnDecision> requirements() {
+        return evaluationOrder().subList(0, order.size() - 1);
+    }
+
     /** Returns the variables that the caller must provide, with the name of the expected type or an empty string. */
     public Map<String, String> inputs() {
         Map<String, String> inputs = new LinkedHashMap<>();
-        Set<String> provided = new HashSet<>(Set.of(TIME));
         for (DmnDecision step : evaluationOrder()) {
+            Set<String> provided = new HashSet<>(Set.of(TIME));
+            step.requirements().forEach(required -> provided.addAll(required.exportedNames()));
             Map<String, String> types = new HashMap<>();
             step.table.ifPresent(found ->
                     found.inputs().forEach(input -> types.put(input.expression().getText(), input.type())));
@@ -93,7 +99,6 @@ public final class DmnDecision {
                     .filter(input -> !provided.contains(input))
                     .forEach(input -> inputs.merge(
                             input, types.getOrDefault(input, ""), (first, next) -> first.isEmpty() ? next : first));
-            provided.addAll(step.exportedNames());
         }
         return inputs;
     }
@@ -186,15 +191,16 @@ public final class DmnDecision {
                 .orElse(List.of(environment -> false));
     }
 
-    /** Evaluates the decisions of the {@link #evaluationOrder}. Each sees the results of the earlier ones. */
+    /** Evaluates the decisions of the {@link #evaluationOrder}. */
     public List<DecisionOutcome> evaluateWithRequirements(FeelEnvironment environment, Instant time) {
-        List<DecisionOutcome> outcomes = new ArrayList<>();
-        FeelEnvironment next = environment.at(time);
+        Map<DmnDecision, DecisionOutcome> outcomes = new LinkedHashMap<>();
         for (DmnDecision step : evaluationOrder()) {
-            outcomes.add(step.evaluate(next));
-            next = next.with(outcomes.getLast().exported());
+            Map<String, Object> results = new HashMap<>();
+            step.requirements()
+                    .forEach(required -> results.putAll(outcomes.get(required).exported()));
+            outcomes.put(step, step.evaluate(environment.at(time).with(results)));
         }
-        return outcomes;
+        return List.copyOf(outcomes.values());
     }
 
     /** Evaluates only this decision. The environment provides the time and the results of required decisions. */
@@ -224,7 +230,7 @@ public final class DmnDecision {
             if (table.isPresent() && variableType.isPresent()) {
                 exported.put(name, table.get().toValue(rows));
             }
-            return new DecisionOutcome(this, selection.rules(), rows, outputs, exported);
+            return new DecisionOutcome(this, environment, selection.rules(), rows, outputs, exported);
         });
     }
 

@@ -14,6 +14,8 @@ import org.xml.sax.SAXException;
 /** DOM traversal for any DMN version. Children are matched in their parent's namespace. */
 public final class DmnDom {
 
+    public static final String CAMUNDA = "http://camunda.org/schema/1.0/dmn";
+
     private static final Set<String> EXPRESSIONS = Set.of(
             "literalExpression",
             "decisionTable",

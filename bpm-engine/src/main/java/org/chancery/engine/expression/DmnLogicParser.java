@@ -42,7 +42,6 @@ import org.w3c.dom.Element;
 /** Translates the types, tables and boxed expressions of one file to FEEL syntax trees (DMN 1.5 §10.2.1). */
 final class DmnLogicParser {
 
-    private static final String CAMUNDA = "http://camunda.org/schema/1.0/dmn";
     private static final String RESULT = "(result)";
     private static final int MAX_RESOLVED_TYPES = 100;
     private static final Set<String> DECLARATIONS = Set.of(
@@ -295,7 +294,7 @@ final class DmnLogicParser {
     /** A column of type date drops the time of its input if its cells name days only. */
     private DmnTable.Input parseInput(Element input, int column, Map<String, Long> labels, List<DmnTable.Rule> rules) {
         Element expression = child(input, "inputExpression");
-        String alias = input.getAttributeNS(CAMUNDA, "inputVariable");
+        String alias = input.getAttributeNS(DmnDom.CAMUNDA, "inputVariable");
         String text = !DmnDom.text(expression).isEmpty()
                 ? DmnDom.text(expression)
                 : alias.isEmpty() ? "null" : "`" + alias + "`";

@@ -28,6 +28,7 @@ public record DmnModel(Map<String, DmnDecision> decisions) {
 
     private static final int MAX_REQUIREMENTS = 100;
     private static final int MAX_LOOKUPS = 200_000;
+    private static final int MAX_TAG_LENGTH = 64;
     private static final int MAX_NAME_LENGTH = 255;
 
     /** @throws EngineException.NotPermitted if the file is invalid, too complex or uses something forbidden */
@@ -80,6 +81,9 @@ public record DmnModel(Map<String, DmnDecision> decisions) {
             require(
                     Stream.of("id", "name", "namespace")
                                     .allMatch(name -> element.getAttribute(name).length() <= MAX_NAME_LENGTH)
+                            && element.getAttributeNS(DmnDom.CAMUNDA, "versionTag")
+                                            .length()
+                                    <= MAX_TAG_LENGTH
                             && (!element.hasAttribute("id") || ids.add(element.getAttribute("id"))),
                     element);
             DmnDom.children(element).forEach(child -> checkIds(child, ids));

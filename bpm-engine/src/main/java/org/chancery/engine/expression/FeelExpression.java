@@ -20,6 +20,9 @@ public final class FeelExpression {
     public static final String TYPE_ERROR = "model.feel-type";
     public static final String TOO_COSTLY = "model.budget-exceeded";
 
+    /** A class of the FEEL library, to find its version. */
+    public static final Class<?> LIBRARY = BaseNode.class;
+
     private static final int MAX_CACHED = 1_000;
     private static final Map<String, FeelExpression> CACHE = new ConcurrentHashMap<>();
 

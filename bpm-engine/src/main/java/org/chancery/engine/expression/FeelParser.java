@@ -28,6 +28,7 @@ import org.kie.dmn.feel.lang.ast.ListNode;
 import org.kie.dmn.feel.lang.ast.NameDefNode;
 import org.kie.dmn.feel.lang.ast.NameRefNode;
 import org.kie.dmn.feel.lang.ast.NamedParameterNode;
+import org.kie.dmn.feel.lang.ast.NumberNode;
 import org.kie.dmn.feel.lang.ast.PathExpressionNode;
 import org.kie.dmn.feel.lang.ast.QualifiedNameNode;
 import org.kie.dmn.feel.lang.ast.RangeNode;
@@ -111,6 +112,8 @@ public final class FeelParser {
 
     private static void validate(ASTNode node, Predicate<String> isDefined) {
         switch (node) {
+            case NumberNode number ->
+                EvaluationBudget.require(Math.abs((long) number.getValue().scale()) <= EvaluationBudget.MAX_DIGITS);
             case FunctionDefNode function -> forbid(function.isExternal(), "external");
             case InfixOpNode both
             when both.getOperator() == InfixOperator.AND || both.getOperator() == InfixOperator.OR ->

@@ -1,146 +1,78 @@
 package org.chancery.engine.gate;
 
-import java.util.ArrayList;
-import java.util.Date;
+import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.operaton.bpm.engine.history.HistoricDecisionInputInstance;
-import org.operaton.bpm.engine.history.HistoricDecisionOutputInstance;
+import org.chancery.engine.expression.DecisionOutcome;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.value.CaseValueCodec;
 import org.operaton.bpm.engine.impl.context.Context;
-import org.operaton.bpm.engine.impl.history.event.HistoricDecisionEvaluationEvent;
-import org.operaton.bpm.engine.impl.history.event.HistoricDecisionInstanceEntity;
+import org.operaton.bpm.engine.impl.dmn.entity.repository.DecisionDefinitionEntity;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /**
  * Creates the transitions for one evaluation: each decision with its version, matched rules, inputs and outputs.
  * Non-public inputs and outputs are replaced by commitments, as are the matched rules if any rule tests a non-public
  * input.
+ *
+ * @param called the decision that the task names
+ * @param personal whether personal data was read; then no value is recorded, since a record cannot be erased
  */
-final class DecisionTransitionFactory {
+record DecisionTransitionFactory(ExecutionEntity task, DecisionDefinitionEntity called, Instant now, boolean personal) {
 
-    private final ModelHashCache models;
-
-    DecisionTransitionFactory(ModelHashCache models) {
-        this.models = models;
-    }
-
-    List<BusinessTransition> create(HistoricDecisionEvaluationEvent event, Date now) {
-        List<BusinessTransition> transitions = new ArrayList<>();
-        event.getRequiredHistoricDecisionInstances().forEach(required -> transitions.add(create(required, now)));
-        transitions.add(create(event.getRootHistoricDecisionInstance(), now));
-        return transitions;
-    }
-
-    private BusinessTransition create(HistoricDecisionInstanceEntity instance, Date now) {
-        ModelHashCache.Model model = models.decision(Context.getCommandContext(), instance.getDecisionDefinitionId());
-        String process = instance.getProcessDefinitionId();
-        Set<String> facts = process == null ? Set.of() : models.publicFacts(Context.getCommandContext(), process);
-        BusinessTransition transition = (process == null
-                        ? new BusinessTransition("decision", now.toInstant())
-                        : GateTransactionContext.newTransition(
-                                "decision",
-                                now.toInstant(),
-                                models.process(Context.getCommandContext(), process),
-                                instance.getRootProcessInstanceId()))
-                .atElement(instance.getActivityId());
-        Map<String, Object> members = new TreeMap<>();
-        members.put("key", model.key());
-        members.put("version", model.version());
-        members.put("model", model.hash());
-        DecisionTableDisclosure table = new DecisionTableDisclosure(
-                models.table(Context.getCommandContext(), instance.getDecisionDefinitionId()), facts);
-        addInputs(instance, table, members, transition);
-        addOutputs(instance, table, facts, members, transition);
+    BusinessTransition create(DecisionOutcome outcome) {
+        CommandContext command = Context.getCommandContext();
+        ModelHashCache models = ((SharedMappingsEngineConfiguration) command.getProcessEngineConfiguration()).models;
+        DmnDecision decision = outcome.decision();
+        ModelHashCache.Model model = models.decision(command, called.getDeploymentId(), decision.id());
+        BusinessTransition transition = GateTransactionContext.newTransition(
+                        "decision",
+                        now,
+                        models.process(command, task.getProcessDefinitionId()),
+                        task.getRootProcessInstanceId())
+                .atElement(task.getActivityId());
+        Map<String, Object> members =
+                new TreeMap<>(Map.of("key", model.key(), "version", model.version(), "model", model.hash()));
+        if (decision.variableNames().contains(DmnDecision.TIME)) {
+            members.put("time", now.toString());
+        }
+        if (personal) {
+            members.put("personal", true);
+        } else {
+            addValues(outcome, members, transition);
+        }
         return transition.with("decision", members);
     }
 
-    private static void addInputs(
-            HistoricDecisionInstanceEntity instance,
-            DecisionTableDisclosure table,
-            Map<String, Object> members,
-            BusinessTransition transition) {
+    private void addValues(DecisionOutcome outcome, Map<String, Object> members, BusinessTransition transition) {
+        Set<String> facts = new HashSet<>(PublicFacts.of(task.getProcessDefinition()));
+        facts.add(DmnDecision.TIME);
         Map<String, Object> inputs = new TreeMap<>();
-        Set<String> seen = new HashSet<>();
-        Set<String> repeated = instance.getInputs().stream()
-                .map(HistoricDecisionInputInstance::getClauseName)
-                .filter(label -> label != null && !seen.add(label))
-                .collect(Collectors.toSet());
-        for (HistoricDecisionInputInstance input : instance.getInputs()) {
-            boolean named = input.getClauseName() != null && !repeated.contains(input.getClauseName());
-            String name = named ? input.getClauseName() : input.getClauseId();
-            if (table.isPublicInput(input.getClauseId())) {
-                inputs.put(name, FactEncoder.toJsonValue(input.getValue()));
+        for (DmnDecision.RecordedInput input : outcome.decision().recordedInputs()) {
+            Object value = CaseValueCodec.encode(input.value().apply(outcome.environment()));
+            if (facts.containsAll(input.variableNames())) {
+                inputs.put(input.name(), value);
             } else {
-                transition.withPrivateValue("inputs." + name, FactEncoder.toJsonValue(input.getValue()));
+                transition.withPrivateValue("inputs." + input.name(), value);
             }
         }
-        members.put("inputs", inputs);
-    }
-
-    private static void addOutputs(
-            HistoricDecisionInstanceEntity instance,
-            DecisionTableDisclosure table,
-            Set<String> facts,
-            Map<String, Object> members,
-            BusinessTransition transition) {
-        TreeSet<String> rules = new TreeSet<>();
-        TreeMap<String, Object> outputs = new TreeMap<>();
-        for (HistoricDecisionOutputInstance output : instance.getOutputs()) {
-            if (output.getRuleId() != null) { // a literal expression has no rules
-                rules.add(output.getRuleId());
-            }
-            outputs.merge(name(output), output(output), DecisionTransitionFactory::append);
-        }
-        if (table.disclosesRules()) {
-            members.put("rules", List.copyOf(rules));
-        } else if (table.isTable()) {
-            transition.withPrivateValue("rules", List.copyOf(rules));
-            concealRules(instance, table, facts, outputs);
-        }
-        outputs.forEach((name, value) -> {
-            if (!facts.contains(name)) {
-                transition.withPrivateValue("outputs." + name, value);
+        Map<String, Object> outputs = new TreeMap<>();
+        outcome.outputs().forEach((name, value) -> {
+            if (facts.contains(name)) {
+                outputs.put(name, CaseValueCodec.encode(value));
+            } else {
+                transition.withPrivateValue("outputs." + name, CaseValueCodec.encode(value));
             }
         });
-        outputs.keySet().retainAll(facts);
+        members.put("inputs", inputs);
         members.put("outputs", outputs);
-    }
-
-    /** Prevents the outputs from revealing whether a rule matched, or each rule's share of an aggregate. */
-    private static void concealRules(
-            HistoricDecisionInstanceEntity instance,
-            DecisionTableDisclosure table,
-            Set<String> facts,
-            Map<String, Object> outputs) {
-        for (String name : table.outputs()) {
-            if (!facts.contains(name)) {
-                outputs.putIfAbsent(name, "null");
-            } else if (instance.getCollectResultValue() != null) {
-                outputs.put(name, instance.getCollectResultValue());
-            }
+        if (outcome.decision().isTable() && facts.containsAll(outcome.decision().conditionNames())) {
+            members.put("rules", outcome.rules());
+        } else if (outcome.decision().isTable()) {
+            transition.withPrivateValue("rules", outcome.rules());
         }
-    }
-
-    private static String name(HistoricDecisionOutputInstance output) {
-        return output.getVariableName() != null
-                ? output.getVariableName()
-                : Objects.requireNonNullElse(output.getClauseId(), "result");
-    }
-
-    private static Object output(HistoricDecisionOutputInstance output) {
-        Object value = FactEncoder.toJsonValue(output.getValue());
-        return value == null ? "null" : value;
-    }
-
-    /** Collects the outputs of several matched rules in rule order. */
-    private static Object append(Object before, Object next) {
-        List<Object> all = new ArrayList<>(before instanceof List<?> list ? list : List.of(before));
-        all.add(next);
-        return all;
     }
 }

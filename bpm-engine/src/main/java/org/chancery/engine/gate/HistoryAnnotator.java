@@ -15,7 +15,6 @@ import org.operaton.bpm.engine.history.UserOperationLogEntry;
 import org.operaton.bpm.engine.impl.bpmn.behavior.MultiInstanceActivityBehavior;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.history.event.HistoricActivityInstanceEventEntity;
-import org.operaton.bpm.engine.impl.history.event.HistoricDecisionEvaluationEvent;
 import org.operaton.bpm.engine.impl.history.event.HistoricIdentityLinkLogEventEntity;
 import org.operaton.bpm.engine.impl.history.event.HistoricIncidentEventEntity;
 import org.operaton.bpm.engine.impl.history.event.HistoricJobLogEvent;
@@ -70,8 +69,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
             case UserOperationLogEntryEventEntity operation
             when UserOperationLogEntry.OPERATION_TYPE_SET_JOB_RETRIES.equals(operation.getOperationType()) ->
                 annotateRetries(transaction, operation);
-            case HistoricDecisionEvaluationEvent decision ->
-                new DecisionTransitionFactory(models).create(decision, now()).forEach(transaction::annotate);
+
             default -> {}
         }
     }

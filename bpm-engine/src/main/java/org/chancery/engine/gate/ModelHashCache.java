@@ -4,8 +4,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.operaton.bpm.dmn.engine.DmnDecision;
-import org.operaton.bpm.dmn.engine.impl.DmnDecisionTableImpl;
 import org.operaton.bpm.engine.impl.form.FormDefinition;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.persistence.deploy.cache.DeploymentCache;
@@ -34,9 +32,12 @@ final class ModelHashCache {
                 definitionId, id -> toModel(context, deployed(context).findDeployedProcessDefinitionById(id)));
     }
 
-    Model decision(CommandContext context, String definitionId) {
+    Model decision(CommandContext context, String deploymentId, String key) {
         return models.computeIfAbsent(
-                definitionId, id -> toModel(context, deployed(context).findDeployedDecisionDefinitionById(id)));
+                deploymentId + " " + key,
+                id -> toModel(
+                        context,
+                        deployed(context).findDeployedDecisionDefinitionByDeploymentAndKey(deploymentId, key)));
     }
 
     /**
@@ -50,14 +51,6 @@ final class ModelHashCache {
     /** Returns the names of the facts that records of this process publish. */
     Set<String> publicFacts(CommandContext context, String definitionId) {
         return PublicFacts.of(deployed(context).findDeployedProcessDefinitionById(definitionId));
-    }
-
-    /** Returns the decision table; empty if the decision uses other logic. */
-    Optional<DmnDecisionTableImpl> table(CommandContext context, String definitionId) {
-        Object decision = deployed(context).findDeployedDecisionDefinitionById(definitionId);
-        return decision instanceof DmnDecision known && known.getDecisionLogic() instanceof DmnDecisionTableImpl table
-                ? Optional.of(table)
-                : Optional.empty();
     }
 
     private static Optional<String> findFormHash(CommandContext context, String definitionId, String element) {

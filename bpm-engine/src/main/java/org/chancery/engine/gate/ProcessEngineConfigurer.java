@@ -33,8 +33,8 @@ public final class ProcessEngineConfigurer {
             List<ProcessEnginePlugin> plugins,
             Map<Object, Object> beans,
             Optional<CommitGate> gate) {
-        StandaloneProcessEngineConfiguration engine = new SharedMappingsEngineConfiguration();
-        ModelHashCache models = new ModelHashCache();
+        SharedMappingsEngineConfiguration engine = new SharedMappingsEngineConfiguration();
+        ModelHashCache models = engine.models;
         gate.ifPresent(present -> present.onCacheInvalidation(models::clear));
         engine.setProcessEngineName(name);
         engine.setDataSource(database);

@@ -1,12 +1,15 @@
 package org.chancery.engine.gate;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.expression.JuelTemplate;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
@@ -74,11 +77,21 @@ final class SequenceFlowAnnotator implements BpmnParseListener {
         }
 
         private static Set<String> conditionNames(TransitionImpl transition) {
-            List<String> conditions = transition.getSource().getOutgoingTransitions().stream()
+            return transition.getSource().getOutgoingTransitions().stream()
                     .map(flow -> (String) flow.getProperty(BpmnParse.PROPERTYNAME_CONDITION_TEXT))
                     .filter(Objects::nonNull)
-                    .toList();
-            return ExpressionVariableScanner.scan(conditions);
+                    .flatMap(text -> variableNames(text).stream())
+                    .collect(Collectors.toSet());
+        }
+
+        /** FEEL never contains a JUEL delimiter. A condition that cannot be parsed fails when it is evaluated. */
+        private static Set<String> variableNames(String condition) {
+            try {
+                JuelTemplate juel = JuelTemplate.parse(condition);
+                return juel.isLiteral() ? FeelExpression.parse(condition).variableNames() : juel.variableNames();
+            } catch (EngineException | IllegalArgumentException invalid) {
+                return Set.of();
+            }
         }
     }
 }

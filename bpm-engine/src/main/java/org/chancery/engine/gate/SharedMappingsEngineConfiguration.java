@@ -11,6 +11,7 @@ import org.apache.ibatis.transaction.Transaction;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
+import org.operaton.bpm.engine.impl.dmn.deployer.DecisionRequirementsDefinitionDeployer;
 
 /**
  * An engine configuration that parses the SQL mappings once per JVM, because parsing takes seconds and dominates
@@ -26,7 +27,11 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
     /** Stops endless loops: every step needs an id, and a complete business registration fewer than a thousand. */
     private static final CommandBudget IDS = new CommandBudget(50_000);
 
+    final ModelHashCache models = new ModelHashCache();
+
     public SharedMappingsEngineConfiguration() {
+        scriptingEnvironment = new FeelScriptingEnvironment();
+        dmnEngine = new DmnEngineAdapter();
         bpmnParseFactory = SharedSchemaBpmnParse::new;
         CaseValueSerializer.install(this);
         skipOutputMappingOnCanceledActivities = true; // their results do not exist
@@ -37,6 +42,13 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
         List<BpmnParseListener> listeners = super.getDefaultBPMNParseListeners();
         listeners.add(new ExpressionParseListener());
         return listeners;
+    }
+
+    @Override
+    protected DecisionRequirementsDefinitionDeployer getDecisionRequirementsDefinitionDeployer() {
+        DecisionRequirementsDefinitionDeployer deployer = new DmnEngineAdapter.GraphDeployer();
+        deployer.setIdGenerator(idGenerator);
+        return deployer;
     }
 
     @Override

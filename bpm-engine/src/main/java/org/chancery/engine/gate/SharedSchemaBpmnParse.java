@@ -8,6 +8,9 @@ import javax.xml.validation.SchemaFactory;
 import org.operaton.bpm.engine.impl.Condition;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.operaton.bpm.engine.impl.core.model.BaseCallableElement;
+import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 import org.xml.sax.SAXException;
 
@@ -50,5 +53,23 @@ public class SharedSchemaBpmnParse extends BpmnParse {
                 ? null
                 : ExpressionParseListener.TypedCondition.of(
                         parsed, condition.getText().trim());
+    }
+
+    /** Operaton's behaviour does not reveal which decision it calls, so the reference is read again. */
+    @Override
+    protected ActivityImpl parseDmnBusinessRuleTask(Element task, ScopeImpl scope) {
+        ActivityImpl activity = super.parseDmnBusinessRuleTask(task, scope);
+        BaseCallableElement decision = new BaseCallableElement();
+        decision.setDeploymentId(deployment.getId());
+        decision.setDefinitionKeyValueProvider(createParameterValueProvider(
+                task.attributeNS(OPERATON_BPMN_EXTENSIONS_NS, "decisionRef"), expressionManager));
+        parseBinding(task, activity, decision, "decisionRefBinding");
+        parseVersion(task, activity, decision, "decisionRefBinding", "decisionRefVersion");
+        parseVersionTag(task, activity, decision, "decisionRefBinding", "decisionRefVersionTag");
+        activity.setActivityBehavior(new DecisionTaskBehavior(
+                decision,
+                parseResultVariable(task),
+                task.attributeNS(OPERATON_BPMN_EXTENSIONS_NS, "mapDecisionResult", "")));
+        return activity;
     }
 }

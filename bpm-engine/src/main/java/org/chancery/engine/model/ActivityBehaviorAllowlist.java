@@ -5,13 +5,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.flow.JoinBehavior;
+import org.chancery.engine.gate.DecisionTaskBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.BoundaryConditionalEventActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.BoundaryEventActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.CallActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.CancelBoundaryEventActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.CancelEndEventActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.CompensationEventActivityBehavior;
-import org.operaton.bpm.engine.impl.bpmn.behavior.DmnBusinessRuleTaskActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.ErrorEndEventActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.EventBasedGatewayActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.EventSubProcessActivityBehavior;
@@ -46,7 +46,7 @@ import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
  * Checks the activity behaviours of a parsed model against an allowlist, which excludes shell, mail, script and Java
  * class tasks. This is a second line of defence after the XML rules, independent of how the model is written. Listeners
  * and parameter values are restricted by {@link RestrictedExpressionEvaluator} and
- * {@link FeelOnlyScriptEngineResolver}.
+ * {@link InlineScriptFactory}.
  */
 final class ActivityBehaviorAllowlist {
 
@@ -57,7 +57,7 @@ final class ActivityBehaviorAllowlist {
             CancelBoundaryEventActivityBehavior.class,
             CancelEndEventActivityBehavior.class,
             CompensationEventActivityBehavior.class,
-            DmnBusinessRuleTaskActivityBehavior.class,
+            DecisionTaskBehavior.class,
             ErrorEndEventActivityBehavior.class,
             EventBasedGatewayActivityBehavior.class,
             EventSubProcessActivityBehavior.class,

@@ -26,19 +26,6 @@ final class DecisionRules {
         };
     }
 
-    /** Requires a stored decision result to be a single value. Lists and maps would need Java serialisation. */
-    static Stream<Finding> checkResult(ParsedDeployment files, ModelFile file, Element element) {
-        return Stream.of(element)
-                .filter(DecisionRules::storesNonScalarResult)
-                .map(task -> finding(file, task, "model.decision-result", Map.of()));
-    }
-
-    private static boolean storesNonScalarResult(Element element) {
-        return BpmnDom.extension(element, "decisionRef").isPresent()
-                && BpmnDom.extension(element, "resultVariable").isPresent()
-                && !BpmnDom.extension(element, "mapDecisionResult").orElse("").equals("singleEntry");
-    }
-
     /**
      * Warns about decisions bound to the latest version (Camunda Modeler's default), which changes the rules for running
      * cases.

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.model.lint.BpmnLinter;
-import org.operaton.bpm.dmn.engine.DmnEngineException;
 import org.operaton.bpm.engine.ParseException;
 import org.operaton.bpm.engine.Problem;
 import org.operaton.bpm.engine.ProcessEngineException;
@@ -25,7 +25,6 @@ import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ResourceEntity;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
-import org.operaton.bpm.model.xml.ModelException;
 
 /**
  * Runs all checks on a set of files, for a deployment or a dry run. Read-only; must be created and used within one
@@ -105,15 +104,10 @@ final class DeploymentValidator {
     /** Returns the DMN engine's errors, without deploying anything. */
     private static Stream<Finding> parseDmn(String name, byte[] content) {
         try {
-            Context.getProcessEngineConfiguration()
-                    .getDmnEngineConfiguration()
-                    .getTransformer()
-                    .createTransform()
-                    .modelInstance(new ByteArrayInputStream(content))
-                    .transformDecisionRequirementsGraph();
+            DmnModel.parse(content);
             return Stream.empty();
-        } catch (DmnEngineException | ModelException e) {
-            return Stream.of(new Finding(name, "", "model.parse", details(0, 0, e.getMessage())));
+        } catch (EngineException e) {
+            return Stream.of(new Finding(name, "", e.code(), e.details()));
         }
     }
 

@@ -4,9 +4,13 @@ import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.conformance.BoundedFeelParser;
+import org.chancery.engine.expression.DmnModel;
+import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.expression.FeelParser;
 import org.chancery.engine.expression.JuelTemplate;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
@@ -14,7 +18,7 @@ import org.w3c.dom.Node;
 
 /**
  * Checks all text in a process with {@link JuelTemplate}, and all FEEL conditions and decisions with
- * {@link FeelValidator}. It is not limited to text known to be evaluated: Operaton treats even a task's documentation
+ * {@link FeelParser}. It is not limited to text known to be evaluated: Operaton treats even a task's documentation
  * as an expression.
  */
 final class ExpressionRule implements ModelRule {
@@ -24,15 +28,13 @@ final class ExpressionRule implements ModelRule {
         Stream<Finding> processes = files.processes().stream()
                 .flatMap(file -> BpmnDom.walk(file.root())
                         .flatMap(element -> texts(element).flatMap(text -> checkProcessText(file, element, text))));
-        Stream<Finding> decisions = files.decisions().stream()
-                .flatMap(file -> BpmnDom.walk(file.root())
-                        .flatMap(element -> texts(element).flatMap(text -> checkDecisionText(file, element, text))));
+        Stream<Finding> decisions = files.decisions().stream().flatMap(ExpressionRule::checkDecisions);
         return Stream.concat(processes, decisions);
     }
 
     private static Stream<Finding> checkProcessText(ModelFile file, Element element, String text) {
         if (isFeel(element, text)) {
-            return checkFeel(file, element, text);
+            return checkFeel(file, element, text, FeelExpression::parse);
         }
         return checkJuel(file, element, text);
     }
@@ -50,23 +52,32 @@ final class ExpressionRule implements ModelRule {
         return feel && text.equals(BpmnDom.ownText(element));
     }
 
-    private static Stream<Finding> checkDecisionText(ModelFile file, Element element, String text) {
-        return "text".equals(element.getLocalName()) ? checkFeel(file, element, text) : checkJuel(file, element, text);
+    private static Stream<Finding> checkDecisions(ModelFile file) {
+        FeelParser parser = DmnModel.newFeelParser(file.root());
+        return BpmnDom.walk(file.root())
+                .filter(element -> "text".equals(element.getLocalName()))
+                .flatMap(text -> switch (String.valueOf(text.getParentNode().getLocalName())) {
+                    case "textAnnotation", "annotationEntry" -> Stream.empty();
+                    case "inputEntry", "inputValues", "outputValues", "allowedValues" ->
+                        checkFeel(file, text, text.getTextContent(), parser::parseTests);
+                    default -> checkFeel(file, text, text.getTextContent(), parser::parseExpression);
+                });
     }
 
-    private static Stream<Finding> checkFeel(ModelFile file, Element element, String text) {
-        String parent = String.valueOf(element.getParentNode().getLocalName());
-        if (parent.equals("textAnnotation") || parent.equals("annotationEntry")) {
-            return Stream.empty();
-        }
-        BoundedFeelParser parser =
-                parent.equals("inputEntry") ? BoundedFeelParser.UNARY_TESTS : BoundedFeelParser.EXPRESSION;
+    /** Syntax errors in conditions and decisions have their own findings. */
+    private static Stream<Finding> checkFeel(ModelFile file, Element element, String text, Consumer<String> parser) {
         try {
+            parser.accept(text);
+            return Stream.empty();
+        } catch (EngineException e) {
+            boolean refused = e.code().equals(FeelExpression.FORBIDDEN)
+                    || e.code().equals(FeelExpression.INVALID)
+                            && element.getLocalName().equals("script");
             return Stream.concat(
-                    FeelValidator.isTooLong(text) ? tooLong(file, element) : Stream.empty(),
-                    toFinding(file, element, FeelValidator.findForbidden(text, parser), "model.feel"));
-        } catch (BoundedFeelParser.TooComplexException e) {
-            return tooLong(file, element);
+                    e.code().equals(FeelExpression.TOO_COSTLY) || text.strip().length() > JuelTemplate.MAX_LENGTH
+                            ? tooLong(file, element)
+                            : Stream.empty(),
+                    refused ? Stream.of(finding(file, element, e.code(), e.details())) : Stream.empty());
         }
     }
 

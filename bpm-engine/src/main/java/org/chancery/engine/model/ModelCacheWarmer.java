@@ -1,7 +1,8 @@
 package org.chancery.engine.model;
 
-import javax.script.ScriptException;
+import java.time.ZoneOffset;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.expression.FeelExpression;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.repository.DecisionDefinition;
@@ -30,10 +31,8 @@ public final class ModelCacheWarmer {
                     repository.createDecisionDefinitionQuery().latestVersion().list()) {
                 repository.getDecisionDefinition(decision.getId());
             }
-            engine.getCommandExecutorTxRequired()
-                    .execute(context -> engine.getScriptingEngines().getScriptEngineForLanguage("feel"))
-                    .eval("not(1 + 1 > 2 or \"a\" = \"b\")");
-        } catch (ScriptException | RuntimeException e) {
+            FeelExpression.parse("not(1 + 1 > 2)").evaluate(name -> null, ZoneOffset.UTC);
+        } catch (RuntimeException e) {
             LOG.info(
                     "Cache warm-up failed; models will be loaded on first use: {}",
                     e.getClass().getName());

@@ -49,8 +49,7 @@ public final class ModelRuleChecker {
             ModelRule.eachElement(ExtensionPropertyRules::checkMessage),
             new TemplateRule(),
             new GatewayCoverageRule(),
-            DecisionRules.analyseTables(ModelCheckService.Result::errors),
-            ModelRule.eachElement(DecisionRules::checkResult));
+            DecisionRules.analyseTables(ModelCheckService.Result::errors));
 
     private final Set<String> handlerNames;
     private final Set<String> fieldCheckNames;

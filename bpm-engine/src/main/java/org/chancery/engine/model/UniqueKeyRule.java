@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.expression.DmnDom;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
@@ -34,7 +35,7 @@ final class UniqueKeyRule implements ModelRule {
             Stream.concat(Stream.of(file.root()), BpmnDom.children(file.root()))
                     .filter(keyed)
                     .forEach(element -> {
-                        String key = element.getAttribute("id");
+                        String key = DmnDom.key(element);
                         String first = fileByKey.computeIfAbsent(key, any -> file.name());
                         if (!first.equals(file.name())) {
                             findings.add(finding(file, element, "model.key-twice", Map.of("key", key, "file", first)));

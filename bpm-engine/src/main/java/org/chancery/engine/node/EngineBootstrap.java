@@ -68,12 +68,11 @@ import org.chancery.engine.membership.SchemaUpgrader;
 import org.chancery.engine.membership.StandaloneClusterNodeService;
 import org.chancery.engine.message.CrossShardMessageRelay;
 import org.chancery.engine.message.SendMessageDelegate;
-import org.chancery.engine.model.BoundedFeelEngine;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentGuard;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ElementTemplateHandler;
-import org.chancery.engine.model.FeelOnlyScriptEngineResolver;
+import org.chancery.engine.model.InlineScriptFactory;
 import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.model.ModelRuleChecker;
 import org.chancery.engine.model.ProcessMetadata;
@@ -109,7 +108,6 @@ import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
-import org.operaton.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
@@ -217,15 +215,8 @@ public final class EngineBootstrap {
     private void restrict(ProcessEngineConfigurationImpl engine) {
         engine.setBeans(handlerBeans);
         engine.setExpressionManager(new RestrictedExpressionEvaluator(handlerBeans));
-        engine.setScriptEngineResolver(new FeelOnlyScriptEngineResolver());
-        BoundedFeelEngine feel = new BoundedFeelEngine();
-        engine.setScriptFactory(new FeelOnlyScriptEngineResolver.InlineScriptFactory(feel));
-        engine.setDmnEngineConfiguration(new DefaultDmnEngineConfiguration().feelEngineFactory(() -> feel));
-        engine.setDmnHistoryEventProducer(new CaseDecisionHistoryProducer());
-        engine.setResolverFactories(List.of(new FeelOnlyScriptEngineResolver.VariableResolverFactory()));
-        engine.setEnableFetchScriptEngineFromProcessApplication(false);
-        engine.setEnableScriptEngineLoadExternalResources(false);
-        engine.setConfigureScriptEngineHostAccess(false);
+        engine.setScriptFactory(new InlineScriptFactory());
+
         engine.setEnableXxeProcessing(false);
         engine.setJavaSerializationFormatEnabled(false);
         engine.setEnforceHistoryTimeToLive(false); // history is part of the state and never expires

@@ -40,7 +40,11 @@ public final class WorkbenchModule implements ServiceExtension {
         services.register(
                 BacktestService.class,
                 new DefaultBacktestService(
-                        c.models(), c.shard().replicas(), c.config().businessCalendar(), c.clock()));
+                        c.models(),
+                        c.shard().replicas(),
+                        c.config().businessCalendar(),
+                        c.clock(),
+                        c.config().zone()));
         services.register(
                 ReleaseService.class,
                 new DefaultReleaseService(

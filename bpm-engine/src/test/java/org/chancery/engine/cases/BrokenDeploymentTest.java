@@ -46,8 +46,8 @@ class BrokenDeploymentTest {
         new_en.properties | title=\\u12                               | model.texts
         new.form          | []                                          | form.malformed
         new.dmn           | <definitions>                               | model.malformed
-        new.dmn           | <rubbish/>                                  | model.parse
-        new.dmn           | <definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/' id='d' name='d' namespace='n'><decision id='e' name='e'><decisionTable id='t' hitPolicy='NONE'/></decision></definitions> | model.parse
+        new.dmn           | <rubbish/>                                  | model.dmn
+        new.dmn           | <definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/' id='d' name='d' namespace='n'><decision id='e' name='e'><decisionTable id='t' hitPolicy='NONE'/></decision></definitions> | model.dmn
         """)
     void unreadableFileIsRejectedAndPagesStillWork(String file, String content, String code) {
         long before =

@@ -7,9 +7,11 @@ import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +19,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.camunda.feel.api.FeelEngineBuilder;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.conformance.DmnDecision;
 import org.chancery.engine.conformance.EvaluationFacts;
 import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.ModelExpression;
 import org.chancery.engine.conformance.ProcessModelParser;
+import org.chancery.engine.expression.DmnModel;
+import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.gate.CommandBudget;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.value.CaseValues;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -77,10 +82,7 @@ class ExpressionLimitsTest {
     /** Bypasses the checks at deployment. */
     private static Object evaluate(String feel) {
         var variables = Variables.putValue("text", "a".repeat(4_000)).putValue("object", new StringBuilder("x"));
-        return fixture.configuration
-                .getDmnEngineConfiguration()
-                .getFeelEngine()
-                .evaluateSimpleExpression(feel, variables.asVariableContext());
+        return FeelExpression.parse(feel).evaluate(variables::get, ZoneOffset.UTC, CommandBudget.FEEL::spend);
     }
 
     private static void deploy(String name, String content) {
@@ -92,8 +94,8 @@ class ExpressionLimitsTest {
         String arguments = "(\"" + "a".repeat(60) + "!\", \"^(.*a){25}$\"";
         assertThat(evaluate("matches" + arguments + ")")).isEqualTo(false);
         assertThat(evaluate("extract" + arguments + ")")).isEqualTo(List.of());
-        assertThat(evaluate("count(split" + arguments + "))")).isEqualTo(1L);
-        assertThat(evaluate("string length(replace" + arguments + ", \"\"))")).isEqualTo(61L);
+        assertThat(evaluate("count(split" + arguments + "))")).isEqualTo(BigDecimal.ONE);
+        assertThat(evaluate("string length(replace" + arguments + ", \"\"))")).isEqualTo(BigDecimal.valueOf(61));
     }
 
     @ParameterizedTest
@@ -112,14 +114,14 @@ class ExpressionLimitsTest {
                 "sort([3, 1, 2], function(x, y) x < y)[item > 1]",
                 "string join([\"a\", string(decimal(1 / 3, 2))], \", \")",
                 "5 in (? > 3)",
-                "get entries(context merge(context put({}, [\"a\", \"b\"], 1), context([{key: \"c\", value: 2}])))",
+                "get entries(context merge([context put({a: {}}, [\"a\", \"b\"], 1), context([{key: \"c\", value: 2}])]))",
             })
-    void ordinaryExpressionsGiveTheLibrarysResult(String feel) {
+    void ordinaryExpressionsGiveCamundasResult(String feel) {
         assertThat(evaluate(feel))
-                .isEqualTo(FeelEngineBuilder.forJava()
+                .isEqualTo(CaseValues.normalize(FeelEngineBuilder.forJava()
                         .build()
                         .evaluateExpression(feel, Map.of())
-                        .result());
+                        .result()));
     }
 
     static Stream<String> costlyExpressions() {
@@ -132,12 +134,16 @@ class ExpressionLimitsTest {
                 "string join(for i in 1..999 return \"\", text)",
                 "replace(text, \"\", text)",
                 "extract(text, \"a*b|a.{0,900}c|a\")",
-                "decimal(1, 999999999)",
+                "decimal(1, 6000)",
+                "exp(999999999)",
+                "product(for i in 1..99 return 10 ** 900)",
+                "{f: function(n) f(n), r: f(1)}.r",
+                "= ".repeat(40) + "1",
+                "a.".repeat(400) + "a",
                 "floor(10 ** 999999999)",
                 "odd(number(\"1e999999999\"))",
                 "sort([1, 2], function(x, y) count(for i in 1..2000000000 return i) > 0)",
-                "(".repeat(30) + "1 +",
-                "(".repeat(30) + "1" + " between 1 and 2)".repeat(30));
+                "(".repeat(900) + "1 +");
     }
 
     @ParameterizedTest
@@ -146,10 +152,27 @@ class ExpressionLimitsTest {
         assertThatThrownBy(() -> evaluate(feel)).hasMessageContaining(EXCEEDED);
     }
 
+    static Stream<String> invalidCostlyExpressions() {
+        return Stream.of(
+                "decimal(1, 999999999)",
+                "sum(n999999999: 1)",
+                "string(\"%999999999s\", 1)",
+                "stddev([1, \"1e999999999\"])",
+                "range(\"[date([1][true])..2]\")",
+                "(".repeat(30) + "1 +",
+                "(".repeat(30) + "1" + " between 1 and 2)".repeat(30));
+    }
+
+    @ParameterizedTest
+    @MethodSource("invalidCostlyExpressions")
+    void invalidExpressionFailsBeforeItCosts(String feel) {
+        assertThatThrownBy(() -> evaluate(feel)).hasMessageContaining("model.feel-");
+    }
+
     @Test
     void expressionsOfOneCommandShareABudget() {
         String feel = "count(for i in 1..500 return string length(text))";
-        assertThat(evaluate(feel)).isEqualTo(500L);
+        assertThat(evaluate(feel)).isEqualTo(BigDecimal.valueOf(500));
         assertThatThrownBy(() -> new TransactionRunner(fixture.configuration)
                         .run(connection ->
                                 Stream.generate(() -> evaluate(feel)).limit(100).toList()))
@@ -205,6 +228,9 @@ class ExpressionLimitsTest {
                 "string({f: function(x) external {java: {class: \"java.lang.Math\", method signature: \"abs(int)\"}}, r: f(-1)}.r)",
                 "object.class.name",
                 "object.length()",
+                "text.class.name",
+                "[text].bytes",
+                "(function() 1).evaluationContext",
                 "string(now())",
             })
     void javaAndTheClockAreRefusedAtRunTime(String feel) {
@@ -223,17 +249,14 @@ class ExpressionLimitsTest {
 
     static Stream<String> costlyForAWitness() {
         return Stream.of(
-                "floor(1, 99999999)",
-                "(]1..2] or ".repeat(40),
-                "matches(\"a\", \"a\")",
-                "for i in 1..9999999 return i");
+                "floor(1, 99999999)", "(]1..2] or ".repeat(40), "exp(99999999)", "for i in 1..9999999 return i");
     }
 
     @ParameterizedTest
     @MethodSource("costlyForAWitness")
     void witnessLeavesACostlyExpressionUnchecked(String feel) {
         var facts = new EvaluationFacts(Map.of(), name -> false);
-        assertThat(new FeelEvaluator()
+        assertThat(new FeelEvaluator(() -> ZoneOffset.UTC)
                         .evaluate(new ModelExpression(feel, "feel"), facts)
                         .known())
                 .isFalse();
@@ -277,10 +300,10 @@ class ExpressionLimitsTest {
         try {
             deploy("costly.bpmn", usual);
             ProcessModelParser.parseRoot(usual.getBytes(StandardCharsets.UTF_8));
+            DmnModel.parse(dmn.getBytes(StandardCharsets.UTF_8));
             List<Throwable> refusals = Arrays.asList(
                     catchThrowable(() -> deploy("echo.dmn", dmn)),
                     catchThrowable(() -> deploy("costly.bpmn", bpmn)),
-                    catchThrowable(() -> DmnDecision.read(dmn.getBytes(StandardCharsets.UTF_8))),
                     catchThrowable(() -> ProcessModelParser.parseRoot(bpmn.getBytes(StandardCharsets.UTF_8))));
 
             assertThat(fetched).isEmpty();

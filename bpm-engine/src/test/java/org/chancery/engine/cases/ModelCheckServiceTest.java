@@ -59,7 +59,7 @@ class ModelCheckServiceTest {
                 "quota.dmn", "<definitions/>",
                 "notes.txt", ""));
         List<Finding> errors = checks.check(ANALYST, broken).errors();
-        assertThat(errors).extracting(Finding::code).contains("model.missing-form", "model.parse", "model.file-type");
+        assertThat(errors).extracting(Finding::code).contains("model.missing-form", "model.dmn", "model.file-type");
         assertThatThrownBy(() -> fixture.models().deploy(ANALYST, "licence", broken.resources()))
                 .isInstanceOfSatisfying(
                         ModelRefused.class, rejection -> assertThat(errors).containsAll(rejection.findings()));

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.ProcessEngineException;
+import org.operaton.bpm.engine.impl.scripting.SourceExecutableScript;
 import org.operaton.bpm.engine.variable.Variables;
 
 /** Tests that variables, expressions and scripts are also restricted at run time, regardless of the model. */
@@ -53,13 +54,14 @@ class RuntimeRestrictionsTest {
         var expressions = fixture.configuration.getExpressionManager();
         assertThatThrownBy(() -> expressions.createExpression("${''.getClass()}"))
                 .hasMessageContaining("is rejected");
-        var scripts = fixture.configuration.getScriptEngineResolver();
+        var scripts = fixture.configuration.getScriptingEnvironment();
         for (String language :
                 List.of("groovy", "javascript", "ecmascript", "python", "FEEL-unary-tests", "feel-scala")) {
-            assertThatThrownBy(() -> scripts.getScriptEngine(language, true))
+            assertThatThrownBy(() -> scripts.execute(new SourceExecutableScript(language, "1"), null))
                     .hasMessageContaining("only FEEL is supported");
         }
-        assertThat(scripts.getScriptEngine("feel", true)).isNotNull();
+        assertThat(scripts.execute(new SourceExecutableScript("feel", "1"), null))
+                .isNotNull();
         var factory = fixture.configuration.getScriptFactory();
         var computed = expressions.createExpression("${source}");
         assertThatThrownBy(() -> factory.createScriptFromResource("feel", "deployment://a.feel"))

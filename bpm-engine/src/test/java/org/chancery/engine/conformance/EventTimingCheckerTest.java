@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,7 @@ class EventTimingCheckerTest {
 
     private final FindingCollector findings = new FindingCollector("c1");
     private final EventTimingChecker checker =
-            new EventTimingChecker(new ReplayedCaseState(), new FeelEvaluator(), findings);
+            new EventTimingChecker(new ReplayedCaseState(), new FeelEvaluator(() -> ZoneOffset.UTC), findings);
 
     private static ReplayScope scope(String timer) {
         byte[] bpmn = ProcessModelBuilder.of("p", "", """

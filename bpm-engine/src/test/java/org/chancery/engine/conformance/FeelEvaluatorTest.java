@@ -5,20 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that cached results are reused only for the same expression and inputs. */
+/** Tests that the checker evaluates only what it can see, within limits. */
 class FeelEvaluatorTest {
 
-    private final FeelEvaluator feel = new FeelEvaluator();
+    private static ExpressionResult evaluate(String text, EvaluationFacts facts) {
+        return new FeelEvaluator(() -> ZoneOffset.UTC).evaluate(new ModelExpression(text, "feel"), facts);
+    }
 
     private static EvaluationFacts facts(Map<String, Object> values) {
         return EvaluationFacts.of(values, Set.of("x", "y", "open"));
@@ -31,15 +35,11 @@ class FeelEvaluatorTest {
                 "count(for i in 1..1000000000 return i) > 0",
                 "some i in 1..1000000000 satisfies i < 0",
                 "9 ** 999999 > 1",
-                "matches(\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa!\", \"(a+)+$\")",
-                "[1, 2][item > 1] = [2]",
-                "{a: [1, 1], b: concatenate(a, a)}.b = null",
-                "(function(x) x)(1) = 1",
+                "{f: function(x) f(x), r: f(1)}.r",
                 "floor(number(\"1e999999999\")) > 1"
             })
     void unboundedExpressionIsNotChecked(String text) {
-        assertThat(feel.evaluate(text, facts(Map.of())).reason()).isEqualTo("language");
-        assertThat(feel.test(text, 1, facts(Map.of())).known()).isFalse();
+        assertThat(evaluate(text, facts(Map.of())).reason()).isEqualTo("failed");
     }
 
     @Test
@@ -51,15 +51,15 @@ class FeelEvaluatorTest {
                 String hidden = (pair.charAt(0) + "\")\" + ").repeat(depth) + "1"
                         + pair.substring(1).repeat(depth);
                 assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
-                    feel.evaluate(text, facts(Map.of()));
-                    feel.evaluate(hidden, facts(Map.of()));
+                    evaluate(text, facts(Map.of()));
+                    evaluate(hidden, facts(Map.of()));
                 });
             }
         }
         assertThat(value("((x + 1)) * 2", Map.of("x", 1)).toString()).isEqualTo("4");
         assertThat(value("[x, 7][1] = x and not(contains(\"((((((((((((((\", \"x\"))", Map.of("x", 1)))
                 .isEqualTo(true);
-        assertThat(feel.evaluate("1 /* \" */ + 1", facts(Map.of())).known()).isFalse();
+        assertThat(evaluate("1 /* \" */ + 1", facts(Map.of())).value()).isEqualTo(BigDecimal.TWO);
     }
 
     /** Each decision's result feeds the next one in its file, so values must not grow without bound. */
@@ -82,7 +82,7 @@ class FeelEvaluatorTest {
     void whetherALongSumIsCheckedDoesNotDependOnTheStack(int terms, boolean evaluated) {
         String sum = String.join(" + ", Collections.nCopies(terms, "1"));
 
-        assertThat(feel.evaluate(sum, facts(Map.of())).known()).isEqualTo(evaluated);
+        assertThat(evaluate(sum, facts(Map.of())).known()).isEqualTo(evaluated);
     }
 
     /** @return the number of consecutive decisions that were evaluated */
@@ -90,7 +90,7 @@ class FeelEvaluatorTest {
         ExpressionResult last = ExpressionResult.of(first);
         int decisions = 0;
         while (last.known() && last.value() != null && decisions < 30) {
-            last = feel.evaluate(text, facts(Map.of("x", last.value())));
+            last = evaluate(text, facts(Map.of("x", last.value())));
             decisions++;
         }
         return decisions;
@@ -105,7 +105,7 @@ class FeelEvaluatorTest {
     }
 
     private Object value(String text, Map<String, Object> values) {
-        ExpressionResult result = feel.evaluate(text, facts(values));
+        ExpressionResult result = evaluate(text, facts(values));
         assertThat(result.known()).as(text + " of " + values).isTrue();
         return result.value();
     }
@@ -128,31 +128,30 @@ class FeelEvaluatorTest {
     }
 
     @Test
-    void cacheDistinguishesExpressionsFromUnaryTests() {
-        for (int round = 0; round < 2; round++) {
-            assertThat(feel.test("x", 4, facts(Map.of("x", 4))).value()).isEqualTo(true);
-            assertThat(feel.test("x", 5, facts(Map.of("x", 4))).value()).isEqualTo(false);
-            assertThat(feel.test("-", 5, facts(Map.of())).value()).isEqualTo(true);
-            assertThat(value("x", Map.of("x", 4)).toString()).isEqualTo("4");
-        }
+    void expressionsOfOneRecordShareABudget() {
+        FeelEvaluator feel = new FeelEvaluator(() -> ZoneOffset.UTC);
+        ModelExpression costly = new ModelExpression("for i in 1..999999 return x", "feel");
+        ModelExpression cheap = new ModelExpression("true", "feel");
+        IntStream.range(0, 31).forEach(i -> feel.evaluate(costly, facts(Map.of("x", "a".repeat(4_000)))));
+        assertThat(feel.evaluate(cheap, facts(Map.of())).known()).isFalse();
+        feel.resetBudget();
+        assertThat(feel.evaluate(cheap, facts(Map.of())).isTrue()).isTrue();
     }
 
     @Test
     void withheldValueIsNotServedFromTheCache() {
         Map<String, Object> recorded = new HashMap<>(Map.of("secret", 1));
-        assertThat(feel.evaluate("secret = 1", facts(recorded)).isTrue()).isTrue();
-        assertThat(feel.evaluate("secret = 1", facts(Map.of())).known()).isFalse();
-        assertThat(feel.evaluate("secret = 1", facts(recorded)).isTrue()).isTrue();
+        assertThat(evaluate("secret = 1", facts(recorded)).isTrue()).isTrue();
+        assertThat(evaluate("secret = 1", facts(Map.of())).known()).isFalse();
+        assertThat(evaluate("secret = 1", facts(recorded)).isTrue()).isTrue();
     }
 
     /** Otherwise the checker would contradict itself when it replays the case. */
     @Test
     void nondeterministicExpressionIsNotChecked() {
-        assertThat(feel.evaluate("today() > date(\"2026-01-01\")", facts(Map.of()))
-                        .known())
+        assertThat(evaluate("today() > date(\"2026-01-01\")", facts(Map.of())).known())
                 .isFalse();
-        assertThat(feel.evaluate("random number() < 2", facts(Map.of())).known())
-                .isFalse();
+        assertThat(evaluate("random number() < 2", facts(Map.of())).known()).isFalse();
         assertThat(value("x = \"now\"", Map.of("x", "now"))).isEqualTo(true);
     }
 }

@@ -144,12 +144,13 @@ class ForgedDecisionTest {
 
     /** A rule that cannot match is detected even if another input is withheld. */
     @Test
-    void withheldInputIsNotCheckedUnlessTheLieShowsAnyhow() throws IOException {
+    void withheldInputIsAPremiseUnlessTheLieShowsAnyhow() throws IOException {
         Map<String, Object> given = Map.of("x", 1, "y", false);
-        assertThat(runAndCheck("hidden", given, "").verdict()).isEqualTo(CaseConformance.Verdict.NOT_JUDGED);
-        assertThat(runAndCheck("hidden", given, "decided d inputs y false").verdict())
+        assertThat(runAndCheck("hidden", given, "").premises())
+                .anyMatch(premise -> premise.element().equals("d"));
+        assertThat(runAndCheck("hidden", given, "decided d inputs y false").premises())
                 .as("an input that nothing told before proves")
-                .isEqualTo(CaseConformance.Verdict.NOT_JUDGED);
+                .anyMatch(premise -> premise.element().equals("d"));
         CaseConformance forged = runAndCheck("hidden", given, "decided d rules r1");
         assertThat(forged.deviations())
                 .singleElement()

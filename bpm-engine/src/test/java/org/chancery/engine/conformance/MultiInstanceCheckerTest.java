@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,8 @@ class MultiInstanceCheckerTest {
         frame.childScope = Optional.of(inside);
         inside.facts.put("nrOfInstances", 1);
         FindingCollector findings = new FindingCollector("c1");
-        MultiInstanceChecker checker = new MultiInstanceChecker(new RecordCheckState(), new FeelEvaluator(), findings);
+        MultiInstanceChecker checker =
+                new MultiInstanceChecker(new RecordCheckState(), new FeelEvaluator(() -> ZoneOffset.UTC), findings);
         checker.checkStart(STEP, inside);
         scope.facts.put("n", 1); // a value recorded later has no effect
         inside.instancesCompleted = 1;

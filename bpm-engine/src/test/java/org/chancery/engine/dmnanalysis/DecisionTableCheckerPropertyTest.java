@@ -2,10 +2,10 @@ package org.chancery.engine.dmnanalysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,23 +16,19 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.camunda.feel.api.FeelEngineApi;
-import org.camunda.feel.api.FeelEngineBuilder;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelCheckService.Result;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
+import org.chancery.engine.expression.FeelEnvironment;
+import org.chancery.engine.expression.FeelExpression;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
-import org.operaton.bpm.dmn.engine.DmnDecision;
-import org.operaton.bpm.dmn.engine.DmnEngine;
-import org.operaton.bpm.dmn.engine.DmnEngineConfiguration;
-import org.operaton.bpm.dmn.engine.impl.hitpolicy.DmnHitPolicyException;
 
 /** Compares the analysis of random tables with the real decision engine's results for every distinct input. */
 class DecisionTableCheckerPropertyTest {
 
-    private static final DmnEngine ENGINE =
-            DmnEngineConfiguration.createDefaultDmnEngineConfiguration().buildEngine();
-    private static final FeelEngineApi FEEL = FeelEngineBuilder.forJava().build();
     private static final List<String> POLICIES =
             List.of("UNIQUE", "ANY", "FIRST", "RULE ORDER", "COLLECT", "COLLECT:SUM", "COLLECT:MIN", "COLLECT:MAX");
 
@@ -74,13 +70,16 @@ class DecisionTableCheckerPropertyTest {
     }
 
     @Test
-    void engineMisreadsTrueWithinNotWhichIsThereforeRejected() {
+    void trueWithinNotIsAValue() {
         String file = DecisionTableBuilder.table("FIRST", "v;boolean | result", List.of("not(true)|1"));
-        assertThat(ENGINE.evaluateDecisionTable(parse(file), Map.of("v", false)))
-                .isEmpty();
-        assertThat(DecisionTableBuilder.check(file).errors())
-                .extracting(Finding::code)
-                .containsExactly("table.misread");
+        assertThat(evaluate(parse(file), Map.of("v", false))).containsExactly(1);
+        assertThat(DecisionTableBuilder.check(file).errors()).isEmpty();
+    }
+
+    private static List<Integer> evaluate(DmnDecision decision, Map<String, Object> input) {
+        return decision.evaluate(new FeelEnvironment(input::get, ZoneOffset.UTC, units -> {})).rows().stream()
+                .map(row -> ((Number) row.get("result")).intValue())
+                .toList();
     }
 
     private static final class RandomTable {
@@ -153,7 +152,7 @@ class DecisionTableCheckerPropertyTest {
         private void verifyExample(DmnDecision real, Finding finding) {
             String context = "{" + finding.details().get("example").toString().replace(" = ", ": ") + "}";
             Map<String, Object> input = new HashMap<>();
-            ((Map<?, ?>) FEEL.evaluateExpression(context, Map.of()).result())
+            ((Map<?, ?>) FeelExpression.parse(context).evaluate(name -> null, ZoneOffset.UTC))
                     .forEach((name, value) -> input.put(name.toString(), value));
             assertThat(
                             finding.code().equals("table.gap")
@@ -217,7 +216,7 @@ class DecisionTableCheckerPropertyTest {
         }
 
         private List<Integer> matchingRows(Map<String, Object> input) {
-            return ENGINE.evaluateDecisionTable(numbering, input).collectEntries("result");
+            return evaluate(numbering, input);
         }
 
         private String randomCell(Type type) {
@@ -227,10 +226,7 @@ class DecisionTableCheckerPropertyTest {
             String tests = Stream.generate(() -> randomUnaryTest(type))
                     .limit(1 + random.nextInt(2))
                     .collect(Collectors.joining(","));
-            String cell = random.nextInt(4) == 0 ? "not(" + tests + ")" : tests;
-            return cell.matches("true,.*|not\\((.*,)?true[,)].*")
-                    ? randomCell(type)
-                    : cell; // rejected: see the next test
+            return random.nextInt(4) == 0 ? "not(" + tests + ")" : tests;
         }
 
         private String randomUnaryTest(Type type) {
@@ -263,14 +259,15 @@ class DecisionTableCheckerPropertyTest {
 
     private static boolean violatesHitPolicy(DmnDecision decision, Map<String, Object> input) {
         try {
-            ENGINE.evaluateDecisionTable(decision, input);
+            evaluate(decision, input);
             return false;
-        } catch (DmnHitPolicyException violated) {
+        } catch (EngineException violated) {
+            assertThat(violated.code()).isEqualTo("model.hit-policy");
             return true;
         }
     }
 
     private static DmnDecision parse(String file) {
-        return ENGINE.parseDecision("d", new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)));
+        return DmnModel.parse(file.getBytes(StandardCharsets.UTF_8)).decisions().get("d");
     }
 }

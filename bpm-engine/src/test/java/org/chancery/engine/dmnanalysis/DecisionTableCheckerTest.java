@@ -99,7 +99,7 @@ class DecisionTableCheckerTest {
                         "COLLECT",
                         "kind;string;\"a\" | fee;integer;[0..9]",
                         "-|1",
-                        "= \"a\"|1",
+                        "== \"a\"|1",
                         "5|1",
                         "\"b\"|1",
                         "-|1.5",
@@ -115,17 +115,17 @@ class DecisionTableCheckerTest {
                         "error r6 table.not-allowed",
                         "error r7 table.feel",
                         "error r8 table.cells");
-        assertThat(codes("FIRST", "day;date | fee", "< date(\"2027-01-01\")|1")).containsExactly("error r1 table.date");
+        assertThat(codes("FIRST", "day;date | fee", "< date(\"2027-01-01\")|1")).containsExactly("warning d table.gap");
         assertThat(codes("FIRST", "age +;integer;\"a\" | fee", "-|1"))
                 .containsExactly("error d table.formula", "error d table.allowed");
     }
 
     @Test
-    void unsupportedOrIgnoredFeatureIsAnError() {
+    void prioritiesAndLogicAreRequiredAndADefaultClosesGaps() {
         assertThat(codes("PRIORITY", AGE, "<18|1")).containsExactly("error d table.policy", "warning d table.gap");
-        String withDefault = DecisionTableBuilder.table("FIRST", AGE, List.of("-|1"))
+        String withDefault = DecisionTableBuilder.table("FIRST", AGE, List.of("<18|1"))
                 .replace("</output>", "<defaultOutputEntry><text>0</text></defaultOutputEntry></output>");
-        assertThat(codes(DecisionTableBuilder.check(withDefault))).containsExactly("error d table.default");
+        assertThat(codes(DecisionTableBuilder.check(withDefault))).isEmpty();
         assertThat(codes(DecisionTableBuilder.check(DecisionTableBuilder.file("<decision id='d'/>"))))
                 .containsExactly("error d table.no-logic");
     }
@@ -167,8 +167,8 @@ class DecisionTableCheckerTest {
 
     @Test
     void cellThatWouldKeepTheParserBusyIsNotRead() {
-        for (String opening : List.of("(", "[", "x in (", "(x in ]1..2] and ")) {
-            assertThat(codes("FIRST", AGE, opening.repeat(29) + "1|1")).containsExactly("warning r1 table.unread");
+        for (String opening : List.of("(", "[", "x in (", "((x in ]1..2] and ")) {
+            assertThat(codes("FIRST", AGE, opening.repeat(99) + "1|1")).containsExactly("warning r1 table.unread");
         }
     }
 

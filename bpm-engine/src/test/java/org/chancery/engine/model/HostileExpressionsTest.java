@@ -1,6 +1,7 @@
 package org.chancery.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.model.ModelCheckFixture.condition;
 import static org.chancery.engine.model.ModelCheckFixture.decisionFindings;
@@ -10,22 +11,21 @@ import static org.chancery.engine.model.ModelCheckFixture.process;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
-import org.camunda.feel.FeelEngineClock;
-import org.camunda.feel.api.FeelEngineBuilder;
-import org.camunda.feel.impl.interpreter.BuiltinFunctions;
-import org.camunda.feel.valuemapper.ValueMapper;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.conformance.BoundedFeelParser;
+import org.chancery.engine.expression.FeelExpression;
 import org.chancery.engine.expression.JuelTemplate;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.kie.dmn.feel.runtime.functions.BuiltInFunctions;
 
 /**
  * Tests that expressions, conditions and decisions that access Java, the engine or the clock are rejected, and that the
@@ -108,7 +108,6 @@ class HostileExpressionsTest {
                 "`random number`() > 0.5",
                 "`a\"b` = now() or c = \"d\"",
                 "filed in [filed..today()]",
-                "approved andnow() > filed",
                 "now\u00a0() > filed",
                 "now\u2028() > filed",
                 "uuid() = filed",
@@ -124,6 +123,7 @@ class HostileExpressionsTest {
     @ValueSource(
             strings = {
                 "random/**/number() > 0.5",
+                "approved andnow() > filed",
                 "if approved thentoday() else filed",
                 "if approved thenuuid () else filed"
             })
@@ -192,9 +192,15 @@ class HostileExpressionsTest {
             strings = {"-", "if true then ", "for x in [1] return ", "some x in [true] satisfies ", "1 + ", "1 ** "})
     void longestTextThatIsReadDoesNotEndTheStack(String part) throws Exception {
         String text = part.repeat((JuelTemplate.MAX_LENGTH - 1) / part.length()) + "1";
-        assertThat(FeelValidator.isTooLong(text)).isFalse();
+
         AtomicReference<Throwable> ended = new AtomicReference<>();
-        Thread job = new Thread(() -> FeelEngineBuilder.forJava().build().evaluateExpression(text, Map.of()));
+        Thread job = new Thread(() -> {
+            try {
+                FeelExpression.parse(text).evaluate(name -> null, ZoneOffset.UTC);
+            } catch (EngineException e) {
+                assertThat(e.code()).isEqualTo(FeelExpression.TOO_COSTLY);
+            }
+        });
         job.setUncaughtExceptionHandler((thread, e) -> ended.set(e));
         job.start();
         job.join();
@@ -228,13 +234,12 @@ class HostileExpressionsTest {
                 .isEmpty();
     }
 
-    /** Fails when FEEL gains a function, so that it is reviewed for whether {@link FeelValidator} must reject it. */
+    /** Fails when FEEL gains a function, so that it is reviewed for whether the parser must reject it. */
     @Test
     void feelFunctionsMatchTheReviewedList() throws IOException {
-        BuiltinFunctions builtin =
-                new BuiltinFunctions(FeelEngineClock.SystemClock$.MODULE$, ValueMapper.defaultValueMapper());
+
         Set<String> names = new TreeSet<>();
-        builtin.functionNames().foreach(names::add);
+        Stream.of(BuiltInFunctions.getFunctions()).forEach(function -> names.add(function.getName()));
         List<String> known;
         try (InputStream list = HostileExpressionsTest.class.getResourceAsStream("feel-functions.txt")) {
             known = new String(list.readAllBytes(), StandardCharsets.UTF_8)
@@ -243,8 +248,7 @@ class HostileExpressionsTest {
         }
         assertThat(names).containsExactlyElementsOf(known);
         assertThat(names)
-                .filteredOn(name -> FeelValidator.findForbidden(name + "(1)", BoundedFeelParser.EXPRESSION)
-                        .isPresent())
-                .containsExactly("now", "random number", "today", "uuid");
+                .filteredOn(name -> catchThrowable(() -> FeelExpression.parse(name + "(1)")) != null)
+                .containsExactly("decision table", "now", "today");
     }
 }

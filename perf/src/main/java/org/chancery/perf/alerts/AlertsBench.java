@@ -6,12 +6,13 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.chancery.engine.DecisionResult;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
-import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.alerting.AlertDryRun;
@@ -68,8 +69,9 @@ public final class AlertsBench {
     private static DecisionResult evaluateShippedTable(String decision, Map<String, Object> inputs) {
         try (InputStream in = AlertsBench.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
             byte[] file = in.readAllBytes();
-            return new StandaloneDecisionEvaluator(DmnDecision.read(file).get(decision), inputs)
-                    .evaluate(1, Sha256.base64Url(new String(file, StandardCharsets.UTF_8)));
+            return new StandaloneDecisionEvaluator(
+                            DmnModel.parse(file).decisions().get(decision), inputs)
+                    .evaluate(1, Sha256.base64Url(new String(file, StandardCharsets.UTF_8)), Clock.systemUTC());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,7 @@
 package org.chancery.engine.model.lint;
 
-import org.chancery.engine.conformance.BoundedFeelParser;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.expression.FeelExpression;
 import org.w3c.dom.Element;
 
 /** Checks the syntax of expressions (§8.4.6). The engine would fail only when the first case evaluates them. */
@@ -36,9 +37,10 @@ final class ExpressionSyntaxCheck {
 
     private static boolean isInvalidFeel(String text) {
         try {
-            return BoundedFeelParser.EXPRESSION.parse(text).isEmpty();
-        } catch (BoundedFeelParser.TooComplexException reportedAsTooLong) {
+            FeelExpression.parse(text);
             return false;
+        } catch (EngineException e) {
+            return e.code().equals(FeelExpression.INVALID);
         }
     }
 }

@@ -3,13 +3,15 @@ package org.chancery.features.city.engine.cases;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.DecisionResult;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
-import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.gate.RecordDigests;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.repository.DecisionDefinition;
@@ -21,8 +23,10 @@ final class ActiveDecisionEvaluator {
 
     private final Map<String, LoadedDecision> cache = new ConcurrentHashMap<>();
     private final RepositoryService repository;
+    private final Clock clock;
 
-    ActiveDecisionEvaluator(RepositoryService repository) {
+    ActiveDecisionEvaluator(RepositoryService repository, Clock clock) {
+        this.clock = clock;
         this.repository = repository;
     }
 
@@ -40,13 +44,15 @@ final class ActiveDecisionEvaluator {
                 key,
                 (unused, cached) ->
                         cached != null && cached.definitionId().equals(latest.getId()) ? cached : load(latest));
-        return new StandaloneDecisionEvaluator(loaded.table(), inputs).evaluate(loaded.version(), loaded.sha256());
+        return new StandaloneDecisionEvaluator(loaded.table(), inputs)
+                .evaluate(loaded.version(), loaded.sha256(), clock);
     }
 
     private LoadedDecision load(DecisionDefinition definition) {
         try (InputStream in = repository.getDecisionModel(definition.getId())) {
             byte[] file = in.readAllBytes();
-            DmnDecision table = Optional.ofNullable(DmnDecision.read(file).get(definition.getKey()))
+            DmnDecision table = Optional.ofNullable(
+                            DmnModel.parse(file).decisions().get(definition.getKey()))
                     .orElseThrow(() -> new EngineException.NotFound("decision", definition.getKey()));
             return new LoadedDecision(definition.getId(), definition.getVersion(), RecordDigests.hash(file), table);
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package org.chancery.features.city.engine.cases;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.chancery.engine.shard.ShardContext;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.runtime.Job;
 
 /** Implements {@link CityCaseService} for one engine. */
 public final class DefaultCityCaseService implements CityCaseService {
@@ -41,7 +43,8 @@ public final class DefaultCityCaseService implements CityCaseService {
         this.reasonValidator = reasonValidator;
         this.transactions = transactions;
         this.shard = shard;
-        this.decisions = new ActiveDecisionEvaluator(engine.getRepositoryService());
+        this.decisions = new ActiveDecisionEvaluator(
+                engine.getRepositoryService(), ((InstantSource) config.clock()::instant).withZone(config.zone()));
         this.starter = new CityCaseStarter(engine.getRuntimeService(), models, config.clock());
         this.jobs = new TwinExternalTaskClient(
                 engine.getExternalTaskService(),

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.DecisionResult;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
-import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
 import org.chancery.ledger.Sha256;
 
 /** Evaluates the bundled decision tables as the engine does. */
@@ -22,9 +24,11 @@ final class AlertTablesFixture {
     static DecisionResult decide(String decision, Map<String, Object> inputs) {
         return CACHE.computeIfAbsent(List.of(decision, inputs), first -> {
             String file = file(decision);
-            DmnDecision table =
-                    DmnDecision.read(file.getBytes(StandardCharsets.UTF_8)).get(decision);
-            return new StandaloneDecisionEvaluator(table, inputs).evaluate(1, Sha256.base64Url(file));
+            DmnDecision table = DmnModel.parse(file.getBytes(StandardCharsets.UTF_8))
+                    .decisions()
+                    .get(decision);
+            return new StandaloneDecisionEvaluator(table, inputs)
+                    .evaluate(1, Sha256.base64Url(file), Clock.systemUTC());
         });
     }
 

@@ -1,0 +1,32 @@
+package org.chancery.engine.gate;
+
+import java.util.List;
+import org.chancery.engine.expression.FeelExpression;
+import org.operaton.bpm.engine.ProcessEngineException;
+import org.operaton.bpm.engine.delegate.VariableScope;
+import org.operaton.bpm.engine.impl.scripting.ExecutableScript;
+import org.operaton.bpm.engine.impl.scripting.SourceExecutableScript;
+import org.operaton.bpm.engine.impl.scripting.env.ScriptingEnvironment;
+
+/** Evaluates inline FEEL and refuses all other scripts. It never uses a script engine, whatever the classpath has. */
+final class FeelScriptingEnvironment extends ScriptingEnvironment {
+
+    FeelScriptingEnvironment() {
+        super(null, List.of(), null);
+    }
+
+    @Override
+    public Object execute(ExecutableScript script, VariableScope variables) {
+        if (!(script instanceof SourceExecutableScript inline
+                && script.getLanguage().equals("feel"))) {
+            throw new ProcessEngineException(
+                    "Scripts in '" + script.getLanguage() + "' are not allowed: only FEEL is supported");
+        }
+        String source = inline.getScriptSource();
+        return ExpressionScope.evaluate(
+                variables,
+                source,
+                scope -> FeelExpression.parse(source)
+                        .evaluate(scope::read, OfficeZone.current(), CommandBudget.FEEL::spend));
+    }
+}
