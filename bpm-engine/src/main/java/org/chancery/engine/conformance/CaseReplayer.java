@@ -204,7 +204,7 @@ final class CaseReplayer {
         if (activity.scope.multiInstanceBody && !activity.node.forCompensation() && !state.isCompensating()) {
             instances().setLoopVariables(step, activity);
         }
-        variables.onActivityStarted(step, activity);
+        variables.onActivityStarted(step, activity);timers.setTimers(activity);
     }
 
     private Optional<ReplayedActivity> startActivity(RecordStep step) {
@@ -323,7 +323,7 @@ final class CaseReplayer {
         String tag = step.instance().isEmpty() ? "passed " + step.leaf() + " " + step.number() : step.instance();
         ReplayedActivity activity = new ReplayedActivity(tag, node.get(), scope, body, cause.via(), cause.since());
         activity.awaitingChild = cause.enclosing();
-        timers.setTimers(activity);
+        
         if (scope.owner.isEmpty() && node.get().is(Kind.START) && !node.get().isTriggeredBy(ProcessNode.Trigger.NONE)) {
             state.applicant = ""; // whoever sends the event does not apply for anything
             deployments.deployedAt(scope.ref, step).ifPresent(since -> timers.check(step, node.get(), since, scope));

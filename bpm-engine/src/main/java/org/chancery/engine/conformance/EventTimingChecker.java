@@ -69,7 +69,7 @@ final class EventTimingChecker {
                 scope.timerValues
                         .keySet()
                         .removeIf(key -> key.id().equals(timer.id()) && !running.contains(key.since()));
-                scope.timerValues.put(new TimerKey(timer.id(), text, activity.since), evaluate(text, scope));
+                scope.timerValues.put(new TimerKey(timer.id(), text, activity.since), evaluate(text, activity.evaluationFacts()));
             }
         }
     }
@@ -134,13 +134,12 @@ final class EventTimingChecker {
             RecordStep step, ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
         Optional<Instant> due = earliestDueDate(node, since, scope, before);
         if (due.isEmpty()) {
-            return Optional.of(
+            ExpressionResult value = value(node, since, scope); return Optional.of(
                     canOccur(node, since, scope, before)
                             ? findings.newUnchecked(
                                     step,
                                     node.id(),
-                                    "timer",
-                                    value(node, since, scope).missing())
+                                    value.known() ? "timer" : value.reason(), value.missing())
                             : findings.newDeviation(step, node.id(), "timer-spent", Map.of()));
         }
         return step.at().plus(TOLERANCE).isBefore(due.get())
@@ -207,12 +206,12 @@ final class EventTimingChecker {
     private ExpressionResult value(ProcessNode node, Instant since, ReplayScope scope) {
         String text = node.event().detail();
         return Optional.ofNullable(scope.timerValues.get(new TimerKey(node.id(), text, since)))
-                .orElseGet(() -> evaluate(text, scope));
+                .orElseGet(() -> evaluate(text, scope.evaluationFacts()));
     }
 
-    private ExpressionResult evaluate(String text, ReplayScope scope) {
+    private ExpressionResult evaluate(String text, EvaluationFacts facts) {
         return text.contains("{")
-                ? feel.evaluate(new ModelExpression(text, ""), scope.evaluationFacts())
+                ? feel.evaluate(new ModelExpression(text, ""), facts)
                 : ExpressionResult.of(text);
     }
 

@@ -60,7 +60,7 @@ record JoinChecker(ReplayScope scope, ProcessNode join, FindingCollector finding
         if (usable < join.incoming().size() && !missing.isEmpty()) {
             findings.addDeviation(step, join.id(), "join-early", Map.of("waiting", String.join(", ", missing)));
             usable = consumed;
-        } else if (usable == 0) {
+        } else if (usable == 0 || tokens.contains(UNEXPLAINED)) {
             usable = consumed; // already reported as unexplained
         }
         tokens.sort(Comparator.comparing(via -> filledBy(List.of(via)).isEmpty()));
