@@ -328,7 +328,9 @@ final class CaseReplayer {
             state.applicant = ""; // whoever sends the event does not apply for anything
             deployments.deployedAt(scope.ref, step).ifPresent(since -> timers.check(step, node.get(), since, scope));
         }
-        if (scope.model.isInterrupting(node.get())) {
+        boolean cancelsTransaction = node.get().is(Kind.END) && node.get().isTriggeredBy(ProcessNode.Trigger.CANCEL);
+if (cancelsTransaction) { scope.clear(); }
+if (cancelsTransaction || scope.model.isInterrupting(node.get())) {
             recordState.allowSiblingCancellation(activity);
         }
         return Optional.of(activity);

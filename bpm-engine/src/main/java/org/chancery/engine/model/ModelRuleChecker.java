@@ -35,7 +35,7 @@ public final class ModelRuleChecker {
             new SeparationRule(),
             new FlowIdRequiredRule(),
             new ReservedNameRule(),
-            new EventStartRule(),
+            new EventStartRule(),new NameLengthRule(),
             new ReferenceRule(),
             new UniqueKeyRule(),
             ModelRule.eachElement(ExtensionPropertyRules::checkPublicFacts),

@@ -1,5 +1,6 @@
 package org.chancery.engine.rest;
 
+import org.operaton.bpm.engine.impl.persistence.entity.EventSubscriptionEntity;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -196,7 +197,7 @@ final class WorkerRequestSanitizer {
         }
         if (variableNames(json).findAny().isPresent()) {
             List<Set<String>> receivers = findReceiverFields(
-                    json.path("messageName").asText(), json.path("businessKey").asText());
+                    json.path("messageName").asText(), json.path("businessKey").asText(""));
             variableNames(json)
                     .filter(name ->
                             receivers.isEmpty() || !receivers.stream().allMatch(fields -> fields.contains(name)))
@@ -207,7 +208,10 @@ final class WorkerRequestSanitizer {
 
     /** Returns the fields of each element of the case that waits for the message. */
     private List<Set<String>> findReceiverFields(String message, String caseNumber) {
-        RuntimeService runtime = engine.getRuntimeService();
+        RuntimeService runtime = engine.getRuntimeService(); if (caseNumber.isEmpty()) {
+// only a start event accepts variables without a case number, and only if no case would take the message first
+return runtime.createEventSubscriptionQuery().eventType("message").eventName(message).listPage(0, 2).stream()
+.map(waiting -> waiting.getExecutionId() != null ? Set.<String>of() : files.process(((EventSubscriptionEntity) waiting).getConfiguration()).messaging().fieldsAt(waiting.getActivityId())).toList(); }
         return runtime.createProcessInstanceQuery().processInstanceBusinessKey(caseNumber).list().stream()
                 .flatMap(process -> runtime
                         .createEventSubscriptionQuery()

@@ -1,5 +1,7 @@
 package org.chancery.engine.random;
 
+import org.chancery.engine.node.EngineNode;
+import java.util.Locale;
 import java.util.Random;
 import org.chancery.engine.IntegrityService;
 import org.chancery.engine.OfficeFixture;
@@ -58,9 +60,10 @@ class RandomModelsTest {
                     if (!(failure instanceof EngineException.ModelRefused)) { failures.add(saved + ": " + failure); }
                 }
             }
-            assertThat(office.node.service(IntegrityService.class).check(Duration.ofMinutes(5)).hasDifferences()).as("integrity alarm").isFalse();
+            assertThat(office.node.integrity().check(Duration.ofMinutes(5)).hasDifferences()).as("integrity alarm").isFalse();
+EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.clock).findings().forEach(finding -> failures.add("with all values: " + finding));
         }
-        assertThat(failures).isEmpty();
+        failures.forEach(System.out::println);assertThat(failures).isEmpty();
     }
 
     private void run(OfficeFixture office, RandomModel model, Random random, long from) throws Throwable {
