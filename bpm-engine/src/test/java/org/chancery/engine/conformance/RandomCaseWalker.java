@@ -1,5 +1,8 @@
 package org.chancery.engine.conformance;
 
+import org.operaton.bpm.engine.impl.bpmn.helper.BpmnProperties;
+import org.operaton.bpm.engine.ActivityTypes;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,8 +136,10 @@ final class RandomCaseWalker implements AutoCloseable {
 
     private boolean start(String process, Map<String, Object> values, List<String> errorMessages) {
         List<Action> starts = new ArrayList<>();
-        starts.add(() -> runAs(
-                "registry", "p-founder", () -> engine.getRuntimeService().startProcessInstanceById(process, values)));
+        var initial = ((ProcessDefinitionEntity) engine.getRepositoryService().getProcessDefinition(process)).getInitial();
+if (initial == null || !ActivityTypes.START_EVENT_TIMER.equals(initial.getProperties().get(BpmnProperties.TYPE))) { // otherwise the timer would be passed too early
+starts.add(() -> runAs(
+                "registry", "p-founder", () -> engine.getRuntimeService().startProcessInstanceById(process, values))); }
         for (EventSubscription waiting : subscriptions()) {
             if (waiting.getExecutionId() == null && waiting.getEventType().equals("message")) {
                 starts.add(() -> engine.getRuntimeService()
