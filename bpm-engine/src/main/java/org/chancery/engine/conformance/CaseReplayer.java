@@ -204,7 +204,8 @@ final class CaseReplayer {
         if (activity.scope.multiInstanceBody && !activity.node.forCompensation() && !state.isCompensating()) {
             instances().setLoopVariables(step, activity);
         }
-        variables.onActivityStarted(step, activity);timers.setTimers(activity);
+        variables.onActivityStarted(step, activity);
+        timers.setTimers(activity);
     }
 
     private Optional<ReplayedActivity> startActivity(RecordStep step) {
@@ -323,14 +324,16 @@ final class CaseReplayer {
         String tag = step.instance().isEmpty() ? "passed " + step.leaf() + " " + step.number() : step.instance();
         ReplayedActivity activity = new ReplayedActivity(tag, node.get(), scope, body, cause.via(), cause.since());
         activity.awaitingChild = cause.enclosing();
-        
+
         if (scope.owner.isEmpty() && node.get().is(Kind.START) && !node.get().isTriggeredBy(ProcessNode.Trigger.NONE)) {
             state.applicant = ""; // whoever sends the event does not apply for anything
             deployments.deployedAt(scope.ref, step).ifPresent(since -> timers.check(step, node.get(), since, scope));
         }
         boolean cancelsTransaction = node.get().is(Kind.END) && node.get().isTriggeredBy(ProcessNode.Trigger.CANCEL);
-if (cancelsTransaction) { scope.clear(); }
-if (cancelsTransaction || scope.model.isInterrupting(node.get())) {
+        if (cancelsTransaction) {
+            scope.clear();
+        }
+        if (cancelsTransaction || scope.model.isInterrupting(node.get())) {
             recordState.allowSiblingCancellation(activity);
         }
         return Optional.of(activity);

@@ -69,7 +69,8 @@ final class EventTimingChecker {
                 scope.timerValues
                         .keySet()
                         .removeIf(key -> key.id().equals(timer.id()) && !running.contains(key.since()));
-                scope.timerValues.put(new TimerKey(timer.id(), text, activity.since), evaluate(text, activity.evaluationFacts()));
+                scope.timerValues.put(
+                        new TimerKey(timer.id(), text, activity.since), evaluate(text, activity.evaluationFacts()));
             }
         }
     }
@@ -134,12 +135,11 @@ final class EventTimingChecker {
             RecordStep step, ProcessNode node, Instant since, ReplayScope scope, EventOccurrences before) {
         Optional<Instant> due = earliestDueDate(node, since, scope, before);
         if (due.isEmpty()) {
-            ExpressionResult value = value(node, since, scope); return Optional.of(
+            ExpressionResult value = value(node, since, scope);
+            return Optional.of(
                     canOccur(node, since, scope, before)
                             ? findings.newUnchecked(
-                                    step,
-                                    node.id(),
-                                    value.known() ? "timer" : value.reason(), value.missing())
+                                    step, node.id(), value.known() ? "timer" : value.reason(), value.missing())
                             : findings.newDeviation(step, node.id(), "timer-spent", Map.of()));
         }
         return step.at().plus(TOLERANCE).isBefore(due.get())
@@ -210,9 +210,7 @@ final class EventTimingChecker {
     }
 
     private ExpressionResult evaluate(String text, EvaluationFacts facts) {
-        return text.contains("{")
-                ? feel.evaluate(new ModelExpression(text, ""), facts)
-                : ExpressionResult.of(text);
+        return text.contains("{") ? feel.evaluate(new ModelExpression(text, ""), facts) : ExpressionResult.of(text);
     }
 
     /** Returns the latest date among the recorded values, if any. */

@@ -63,7 +63,10 @@ final class TransitionCompactor {
             boolean ended = source.type().equals("completed") || source.type().equals("passed");
             if (ended
                     && source.isSimultaneousWith(flow)
-                    && source.root().equals(flow.root()) && source.scope().equals(flow.scope()) && !(source.members().get("flows") instanceof List<?> flows && flows.contains(flow.element().get()))
+                    && source.root().equals(flow.root())
+                    && source.scope().equals(flow.scope())
+                    && !(source.members().get("flows") instanceof List<?> flows
+                            && flows.contains(flow.element().get()))
                     && source.element()
                             .equals(Optional.ofNullable(flow.members().get("from")))) {
                 addFlow(source, flow);

@@ -1,6 +1,5 @@
 package org.chancery.engine.rest;
 
-import org.operaton.bpm.engine.impl.persistence.entity.EventSubscriptionEntity;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -28,6 +27,7 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.operaton.bpm.engine.impl.persistence.entity.EventSubscriptionEntity;
 
 /**
  * Restricts requests from external workers. A worker may use only its own organisation's topics
@@ -208,10 +208,23 @@ final class WorkerRequestSanitizer {
 
     /** Returns the fields of each element of the case that waits for the message. */
     private List<Set<String>> findReceiverFields(String message, String caseNumber) {
-        RuntimeService runtime = engine.getRuntimeService(); if (caseNumber.isEmpty()) {
-// only a start event accepts variables without a case number, and only if no case would take the message first
-return runtime.createEventSubscriptionQuery().eventType("message").eventName(message).listPage(0, 2).stream()
-.map(waiting -> waiting.getExecutionId() != null ? Set.<String>of() : files.process(((EventSubscriptionEntity) waiting).getConfiguration()).messaging().fieldsAt(waiting.getActivityId())).toList(); }
+        RuntimeService runtime = engine.getRuntimeService();
+        if (caseNumber.isEmpty()) {
+            // only a start event accepts variables without a case number, and only if no case would take the message
+            // first
+            return runtime
+                    .createEventSubscriptionQuery()
+                    .eventType("message")
+                    .eventName(message)
+                    .listPage(0, 2)
+                    .stream()
+                    .map(waiting -> waiting.getExecutionId() != null
+                            ? Set.<String>of()
+                            : files.process(((EventSubscriptionEntity) waiting).getConfiguration())
+                                    .messaging()
+                                    .fieldsAt(waiting.getActivityId()))
+                    .toList();
+        }
         return runtime.createProcessInstanceQuery().processInstanceBusinessKey(caseNumber).list().stream()
                 .flatMap(process -> runtime
                         .createEventSubscriptionQuery()

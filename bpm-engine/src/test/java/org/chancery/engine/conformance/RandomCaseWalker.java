@@ -1,8 +1,5 @@
 package org.chancery.engine.conformance;
 
-import org.operaton.bpm.engine.impl.bpmn.helper.BpmnProperties;
-import org.operaton.bpm.engine.ActivityTypes;
-import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,9 +20,12 @@ import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.recovery.GatedEngineFixture;
 import org.chancery.ledger.Leaf;
+import org.operaton.bpm.engine.ActivityTypes;
 import org.operaton.bpm.engine.ProcessEngineServices;
 import org.operaton.bpm.engine.externaltask.LockedExternalTask;
+import org.operaton.bpm.engine.impl.bpmn.helper.BpmnProperties;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.runtime.EventSubscription;
@@ -136,10 +136,16 @@ final class RandomCaseWalker implements AutoCloseable {
 
     private boolean start(String process, Map<String, Object> values, List<String> errorMessages) {
         List<Action> starts = new ArrayList<>();
-        var initial = ((ProcessDefinitionEntity) engine.getRepositoryService().getProcessDefinition(process)).getInitial();
-if (initial == null || !ActivityTypes.START_EVENT_TIMER.equals(initial.getProperties().get(BpmnProperties.TYPE))) { // otherwise the timer would be passed too early
-starts.add(() -> runAs(
-                "registry", "p-founder", () -> engine.getRuntimeService().startProcessInstanceById(process, values))); }
+        var initial =
+                ((ProcessDefinitionEntity) engine.getRepositoryService().getProcessDefinition(process)).getInitial();
+        if (initial == null
+                || !ActivityTypes.START_EVENT_TIMER.equals(initial.getProperties()
+                        .get(BpmnProperties.TYPE))) { // otherwise the timer would be passed too early
+            starts.add(() -> runAs(
+                    "registry",
+                    "p-founder",
+                    () -> engine.getRuntimeService().startProcessInstanceById(process, values)));
+        }
         for (EventSubscription waiting : subscriptions()) {
             if (waiting.getExecutionId() == null && waiting.getEventType().equals("message")) {
                 starts.add(() -> engine.getRuntimeService()

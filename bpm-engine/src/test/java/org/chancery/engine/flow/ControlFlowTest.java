@@ -144,20 +144,29 @@ class ControlFlowTest {
     }
 
     @Test
-void startMessageSetsOnlyItsDeclaredFields() throws Exception {
-deploy(10, "by-message", "<messageEventD", "<extensionElements><camunda:properties><camunda:property name='messageFields' value='topic'/></camunda:properties></extensionElements>$0");
-String body = "{\"messageName\":\"it-begin\",\"processVariables\":{\"%s\":{\"value\":\"noise\"}}}";
-assertThat(office.call("worker", "POST", "/message", body.formatted("applicant")).statusCode()).isEqualTo(403);
-post("/message", body.formatted("topic"));
-String number = running("by-message").getFirst();
-assertThat(office.variable(number, "topic")).isEqualTo("noise");
-finish(number, "it-do"); }
+    void startMessageSetsOnlyItsDeclaredFields() throws Exception {
+        deploy(
+                10,
+                "by-message",
+                "<messageEventD",
+                "<extensionElements><camunda:properties><camunda:property name='messageFields' value='topic'/></camunda:properties></extensionElements>$0");
+        String body = "{\"messageName\":\"it-begin\",\"processVariables\":{\"%s\":{\"value\":\"noise\"}}}";
+        assertThat(office.call("worker", "POST", "/message", body.formatted("applicant"))
+                        .statusCode())
+                .isEqualTo(403);
+        post("/message", body.formatted("topic"));
+        String number = running("by-message").getFirst();
+        assertThat(office.variable(number, "topic")).isEqualTo("noise");
+        finish(number, "it-do");
+    }
 
-@Test
-void nameThatDoesNotFitTheTablesIsRefused() {
-assertThatThrownBy(() -> deploy(12, "spent", "id=\"wait\"", "$0 name='" + "名".repeat(256) + "'")).hasMessageContaining("model.name-length"); }
+    @Test
+    void nameThatDoesNotFitTheTablesIsRefused() {
+        assertThatThrownBy(() -> deploy(12, "spent", "id=\"wait\"", "$0 name='" + "名".repeat(256) + "'"))
+                .hasMessageContaining("model.name-length");
+    }
 
-@Test
+    @Test
     void signalOpensCasesAndReachesThoseWhoWait() throws Exception {
         String waiting = start(10, "hears");
         deploy(10, "by-signal");

@@ -1,19 +1,20 @@
 package org.chancery.engine.random;
 
-import java.util.HashMap;
 import java.util.ArrayList;
-import java.util.Map;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Set;
-import org.chancery.engine.json.JsonCodec;
-import java.util.TreeSet;
-import java.util.SplittableRandom;
-import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.json.JsonCodec;
+
 /**
  * A block-structured service and its inputs, determined by a seed. Every variable is set before it is read, and every
  * case can end. Ids that start with {@code opt} mark events that need not occur.
@@ -21,19 +22,68 @@ import java.util.stream.Stream;
 final class RandomModel {
 
     enum Construct {
-        TASK, MANUAL_TASK, USER_TASK, APPLICANT_TASK, EXTERNAL_TASK, SEND_TASK, RECEIVE_TASK, EXPRESSION_TASK, DECISION,
-        TIMER, MESSAGE, SIGNAL, CONDITION, THROW, LINK,
+        TASK,
+        MANUAL_TASK,
+        USER_TASK,
+        APPLICANT_TASK,
+        EXTERNAL_TASK,
+        SEND_TASK,
+        RECEIVE_TASK,
+        EXPRESSION_TASK,
+        DECISION,
+        TIMER,
+        MESSAGE,
+        SIGNAL,
+        CONDITION,
+        THROW,
+        LINK,
         // the following contain further blocks
-        EXCLUSIVE, PARALLEL, INCLUSIVE, EVENT_GATEWAY, LOOP, SUBPROCESS, CALL, EVENT_SUBPROCESS, BOUNDARY, WORKER_ERROR,
-        ERROR, ESCALATION, TERMINATE, COMPENSATION, TRANSACTION, LOST_TOKEN, COUNTED_INSTANCES, COLLECTION
+        EXCLUSIVE,
+        PARALLEL,
+        INCLUSIVE,
+        EVENT_GATEWAY,
+        LOOP,
+        SUBPROCESS,
+        CALL,
+        EVENT_SUBPROCESS,
+        BOUNDARY,
+        WORKER_ERROR,
+        ERROR,
+        ESCALATION,
+        TERMINATE,
+        COMPENSATION,
+        TRANSACTION,
+        LOST_TOKEN,
+        COUNTED_INSTANCES,
+        COLLECTION
     }
 
-    enum Feature { ASYNC_BEFORE, ASYNC_AFTER, SEQUENTIAL, COMPLETION_CONDITION, NON_INTERRUPTING, JUEL, FEEL, PERSONAL, OMITTED, LONG_NAME, INPUT_MAPPING, OUTPUT_MAPPING }
+    enum Feature {
+        ASYNC_BEFORE,
+        ASYNC_AFTER,
+        SEQUENTIAL,
+        COMPLETION_CONDITION,
+        NON_INTERRUPTING,
+        JUEL,
+        FEEL,
+        PERSONAL,
+        OMITTED,
+        LONG_NAME,
+        INPUT_MAPPING,
+        OUTPUT_MAPPING
+    }
 
-    enum Start { FORM, MESSAGE, SIGNAL, TIMER }
+    enum Start {
+        FORM,
+        MESSAGE,
+        SIGNAL,
+        TIMER
+    }
 
     private record Block(String entry, String exit) {
-        Block(String only) { this(only, only); }
+        Block(String only) {
+            this(only, only);
+        }
     }
 
     private record Variable(String name, RandomValueType type, boolean personal) {}
@@ -62,12 +112,15 @@ final class RandomModel {
         random = new Random(new SplittableRandom(seed).nextLong());
         key = "m" + seed + (chance(15, Feature.LONG_NAME) ? "k".repeat(50) : "");
         start = use(seed % 4 == 0 ? Start.values()[(int) (seed / 4 % 4)] : Start.FORM);
-        String body = scope(start == Start.FORM ? form(key, 7) : "", switch (start) {
-            case FORM -> "";
-            case MESSAGE -> event("message", key + "-start");
-            case SIGNAL -> event("signal", key + "-start");
-            case TIMER -> timer("Duration", "PT1H");
-        }, () -> chain(work("s"), block(3), block(3), block(2), block(1)));
+        String body = scope(
+                start == Start.FORM ? form(key, 7) : "",
+                switch (start) {
+                    case FORM -> "";
+                    case MESSAGE -> event("message", key + "-start");
+                    case SIGNAL -> event("signal", key + "-start");
+                    case TIMER -> timer("Duration", "PT1H");
+                },
+                () -> chain(work("s"), block(3), block(3), block(2), block(1)));
         process(key, body);
         String facts = chance(80) ? property("publicFacts", String.join(",", publicFacts)) : "";
         files.put(key + ".bpmn", """
@@ -77,27 +130,35 @@ final class RandomModel {
     }
 
     private void process(String id, String body) {
-        declarations.append("<process id='%s' isExecutable='true'>%s%n%s</process>%n".formatted(id, extensions("FACTS"), body));
+        declarations.append(
+                "<process id='%s' isExecutable='true'>%s%n%s</process>%n".formatted(id, extensions("FACTS"), body));
     }
 
     private Block block(int depth) {
         int simple = Construct.EXCLUSIVE.ordinal();
         boolean nests = depth > 0 && budget-- > 0 && chance(70);
         // constructs that this model lacks are preferred, so that few seeds cover all
-        List<Construct> choices = List.of(Construct.values()).subList(nests ? simple : 0, nests ? Construct.values().length : simple);
+        List<Construct> choices =
+                List.of(Construct.values()).subList(nests ? simple : 0, nests ? Construct.values().length : simple);
         Construct first = pick(choices);
-        Supplier<Block> inner = () -> branch(() -> chance(25) ? chain(block(depth - 1), block(depth - 1)) : block(depth - 1));
+        Supplier<Block> inner =
+                () -> branch(() -> chance(25) ? chain(block(depth - 1), block(depth - 1)) : block(depth - 1));
         return switch (use(used.contains(first) ? pick(choices) : first)) {
             case TASK -> node("task", async(), extensions(mappings()));
             case MANUAL_TASK -> node("manualTask", async(), "");
             case USER_TASK -> userTask(" camunda:candidateGroups='amr'");
-            case APPLICANT_TASK -> userTask(start == Start.FORM ? " camunda:assignee='${applicant}'" : " camunda:candidateGroups='amr'");
+            case APPLICANT_TASK ->
+                userTask(start == Start.FORM ? " camunda:assignee='${applicant}'" : " camunda:candidateGroups='amr'");
             case EXTERNAL_TASK -> work("s");
             case SEND_TASK -> node("sendTask", external() + async(), "");
             case RECEIVE_TASK -> node("receiveTask", " messageRef='" + declare("message", id("e")) + "'" + async(), "");
             case EXPRESSION_TASK -> {
                 Variable source = pick(variables);
-                yield node("serviceTask", " camunda:expression='${%s}' camunda:resultVariable='%s'".formatted(source.name(), compute(source.type(), source.personal())), "");
+                yield node(
+                        "serviceTask",
+                        " camunda:expression='${%s}' camunda:resultVariable='%s'"
+                                .formatted(source.name(), compute(source.type(), source.personal())),
+                        "");
             }
             case DECISION -> decision();
             case TIMER -> computedTimer();
@@ -107,28 +168,43 @@ final class RandomModel {
             case THROW -> node("intermediateThrowEvent", async(), chance(50) ? "" : event("signal", id("e")));
             case LINK -> {
                 String link = "<linkEventDefinition name='" + id("l") + "'/>";
-                yield new Block(node("intermediateThrowEvent", "", link).entry(), node("intermediateCatchEvent", "", link).exit());
+                yield new Block(
+                        node("intermediateThrowEvent", "", link).entry(),
+                        node("intermediateCatchEvent", "", link).exit());
             }
             case EXCLUSIVE -> split("exclusive", inner.get(), inner.get());
             case PARALLEL -> split("parallel", inner.get(), inner.get());
             case INCLUSIVE -> split("inclusive", inner.get(), inner.get(), inner.get());
             case EVENT_GATEWAY -> {
                 Block gateway = node("eventBasedGateway", "", "");
-                yield merge(chain(gateway, node("intermediateCatchEvent", "", trigger(false)), inner.get()), chain(gateway, node("intermediateCatchEvent", "", event("message", id("e"))), inner.get()));
+                yield merge(
+                        chain(gateway, node("intermediateCatchEvent", "", trigger(false)), inner.get()),
+                        chain(gateway, node("intermediateCatchEvent", "", event("message", id("e"))), inner.get()));
             }
             case LOOP -> loop(inner);
             case SUBPROCESS -> subprocess(inner, "");
             case CALL -> call(inner);
-            case EVENT_SUBPROCESS -> subprocess(() -> {
-                boolean continues = chance(50, Feature.NON_INTERRUPTING);
-                node("subProcess", " triggeredByEvent='true'", scope(" isInterrupting='" + !continues + "'", trigger(continues), inner));
-                return chain(work("s"), inner.get());
-            }, "");
+            case EVENT_SUBPROCESS ->
+                subprocess(
+                        () -> {
+                            boolean continues = chance(50, Feature.NON_INTERRUPTING);
+                            node(
+                                    "subProcess",
+                                    " triggeredByEvent='true'",
+                                    scope(" isInterrupting='" + !continues + "'", trigger(continues), inner));
+                            return chain(work("s"), inner.get());
+                        },
+                        "");
             case BOUNDARY -> {
                 boolean continues = chance(50, Feature.NON_INTERRUPTING);
-                yield boundary(chance(50) ? subprocess(inner, "") : branch(() -> work("s")), trigger(continues), continues, inner.get());
+                yield boundary(
+                        chance(50) ? subprocess(inner, "") : branch(() -> work("s")),
+                        trigger(continues),
+                        continues,
+                        inner.get());
             }
-            case WORKER_ERROR -> boundary(branch(() -> work("fallible")), "<errorEventDefinition errorRef='no'/>", false, inner.get());
+            case WORKER_ERROR ->
+                boundary(branch(() -> work("fallible")), "<errorEventDefinition errorRef='no'/>", false, inner.get());
             case ERROR -> {
                 String error = "<errorEventDefinition errorRef='no'/>";
                 yield boundary(subprocess(() -> maybeEnd(inner.get(), error), ""), error, false, inner.get());
@@ -137,24 +213,53 @@ final class RandomModel {
                 String code = id("e");
                 declarations.append("<escalation id='%s' escalationCode='%<s'/>".formatted(code));
                 String escalation = "<escalationEventDefinition escalationRef='" + code + "'/>";
-                yield boundary(subprocess(() -> chain(inner.get(), node("intermediateThrowEvent", "", escalation)), ""), escalation, chance(50, Feature.NON_INTERRUPTING), inner.get());
+                yield boundary(
+                        subprocess(() -> chain(inner.get(), node("intermediateThrowEvent", "", escalation)), ""),
+                        escalation,
+                        chance(50, Feature.NON_INTERRUPTING),
+                        inner.get());
             }
-            case TERMINATE -> subprocess(() -> split("parallel", maybeEnd(inner.get(), "<terminateEventDefinition/>"), inner.get()), "");
-            case COMPENSATION -> subprocess(() -> chain(compensable(), inner.get(), node("intermediateThrowEvent", "", "<compensateEventDefinition/>")), "");
+            case TERMINATE ->
+                subprocess(
+                        () -> split("parallel", maybeEnd(inner.get(), "<terminateEventDefinition/>"), inner.get()), "");
+            case COMPENSATION ->
+                subprocess(
+                        () -> chain(
+                                compensable(),
+                                inner.get(),
+                                node("intermediateThrowEvent", "", "<compensateEventDefinition/>")),
+                        "");
             case TRANSACTION -> {
                 String cancel = "<cancelEventDefinition/>";
-                yield boundary(node("transaction", "", scope("", "", () -> maybeEnd(chain(compensable(), inner.get()), cancel))), cancel, false, inner.get());
+                yield boundary(
+                        node(
+                                "transaction",
+                                "",
+                                scope("", "", () -> maybeEnd(chain(compensable(), inner.get()), cancel))),
+                        cancel,
+                        false,
+                        inner.get());
             }
-            case LOST_TOKEN -> subprocess(() -> split("inclusive", inner.get(), maybeEnd(inner.get(), ""), inner.get()), "");
-            case COUNTED_INSTANCES -> instances("", "<loopCardinality>" + pick(List.of("0", "1", "2", "${1 + 2}")) + "</loopCardinality>", inner);
+            case LOST_TOKEN ->
+                subprocess(() -> split("inclusive", inner.get(), maybeEnd(inner.get(), ""), inner.get()), "");
+            case COUNTED_INSTANCES ->
+                instances(
+                        "",
+                        "<loopCardinality>" + pick(List.of("0", "1", "2", "${1 + 2}")) + "</loopCardinality>",
+                        inner);
             case COLLECTION -> {
                 String list = compute(RandomValueType.LIST, false);
                 String item = id("item");
                 publicFacts.add(item);
-                yield chain(assign(list, pick(List.of("[]", "[0.1]", "[10.10, -3]"))), instances(" camunda:collection='${%s}' camunda:elementVariable='%s'".formatted(list, item), "", () -> {
-                    variables.add(new Variable(item, RandomValueType.NUMBER, false));
-                    return inner.get();
-                }));
+                yield chain(
+                        assign(list, pick(List.of("[]", "[0.1]", "[10.10, -3]"))),
+                        instances(
+                                " camunda:collection='${%s}' camunda:elementVariable='%s'".formatted(list, item),
+                                "",
+                                () -> {
+                                    variables.add(new Variable(item, RandomValueType.NUMBER, false));
+                                    return inner.get();
+                                }));
             }
         };
     }
@@ -172,18 +277,29 @@ final class RandomModel {
         StringBuilder outerAssociations = associations;
         xml = new StringBuilder("\n");
         associations = new StringBuilder();
-        chain(node(id("opt"), "startEvent", startAttributes, startEvent), branch(content), node("endEvent", async(), ""));
+        chain(
+                node(id("opt"), "startEvent", startAttributes, startEvent),
+                branch(content),
+                node("endEvent", async(), ""));
         String body = xml.append(associations).toString();
         xml = outer;
         associations = outerAssociations;
         return body;
     }
 
-    private Block subprocess(Supplier<Block> content, String loop) { return node("subProcess", async(), loop + scope("", "", content)); }
+    private Block subprocess(Supplier<Block> content, String loop) {
+        return node("subProcess", async(), loop + scope("", "", content));
+    }
 
     private Block instances(String attributes, String count, Supplier<Block> content) {
-        String loop = "<multiInstanceLoopCharacteristics isSequential='%s'%s>%s%s</multiInstanceLoopCharacteristics>".formatted(chance(50, Feature.SEQUENTIAL), attributes, count,
-            chance(30, Feature.COMPLETION_CONDITION) ? "<completionCondition>${nrOfCompletedInstances == 1}</completionCondition>" : "");
+        String loop = "<multiInstanceLoopCharacteristics isSequential='%s'%s>%s%s</multiInstanceLoopCharacteristics>"
+                .formatted(
+                        chance(50, Feature.SEQUENTIAL),
+                        attributes,
+                        count,
+                        chance(30, Feature.COMPLETION_CONDITION)
+                                ? "<completionCondition>${nrOfCompletedInstances == 1}</completionCondition>"
+                                : "");
         return chance(30) ? node("serviceTask", external() + async(), loop) : subprocess(content, loop);
     }
 
@@ -191,8 +307,13 @@ final class RandomModel {
         String called = key + "-" + ++ids;
         process(called, scope("", "", content));
         Variable result = pick(variables);
-        String in = chance(50) ? "<camunda:in variables='all'/>" : Stream.concat(Stream.of("applicant"), variables.stream().map(Variable::name)).map("<camunda:in source='%s' target='%<s'/>"::formatted).collect(Collectors.joining());
-        String out = "<camunda:out source='%s' target='%s'/>".formatted(result.name(), compute(result.type(), result.personal()));
+        String in = chance(50)
+                ? "<camunda:in variables='all'/>"
+                : Stream.concat(Stream.of("applicant"), variables.stream().map(Variable::name))
+                        .map("<camunda:in source='%s' target='%<s'/>"::formatted)
+                        .collect(Collectors.joining());
+        String out = "<camunda:out source='%s' target='%s'/>"
+                .formatted(result.name(), compute(result.type(), result.personal()));
         return node("callActivity", " calledElement='" + called + "'" + async(), extensions(in + out));
     }
 
@@ -204,7 +325,11 @@ final class RandomModel {
         Block join = node(kind + "Gateway", async(), "");
         for (Block branch : branches) {
             boolean first = branch == branches[0];
-            flow(first ? fallback : id("f"), fork, branch, first || !conditional ? "" : kind.equals("inclusive") && chance(50) ? "${true}" : condition());
+            flow(
+                    first ? fallback : id("f"),
+                    fork,
+                    branch,
+                    first || !conditional ? "" : kind.equals("inclusive") && chance(50) ? "${true}" : condition());
             chain(branch, join);
         }
         return new Block(fork.entry(), join.exit());
@@ -226,17 +351,33 @@ final class RandomModel {
         return new Block(gateway.entry(), next.exit());
     }
 
-    private Block maybeEnd(Block before, String event) { return chain(before, divert(condition(), node("endEvent", "", event))); }
+    private Block maybeEnd(Block before, String event) {
+        return chain(before, divert(condition(), node("endEvent", "", event)));
+    }
 
     private Block loop(Supplier<Block> content) {
         String counter = compute(RandomValueType.NUMBER, false);
         Block again = node("exclusiveGateway", "", "");
-        return chain(assign(counter, "0"), again, work("s"), content.get(), assign(counter, counter + " + 1"), divert(counter + " < 2", again));
+        return chain(
+                assign(counter, "0"),
+                again,
+                work("s"),
+                content.get(),
+                assign(counter, counter + " + 1"),
+                divert(counter + " < 2", again));
     }
 
     private Block boundary(Block host, String event, boolean continues, Block handler) {
-        Block path = chain(node(id("opt"), "boundaryEvent", " attachedToRef='%s' cancelActivity='%s'".formatted(host.entry(), !continues), event), handler);
-        if (continues) { chain(path, node("endEvent", "", "")); }
+        Block path = chain(
+                node(
+                        id("opt"),
+                        "boundaryEvent",
+                        " attachedToRef='%s' cancelActivity='%s'".formatted(host.entry(), !continues),
+                        event),
+                handler);
+        if (continues) {
+            chain(path, node("endEvent", "", ""));
+        }
         return continues ? host : merge(host, path);
     }
 
@@ -244,41 +385,62 @@ final class RandomModel {
         Block task = branch(() -> work("s"));
         Block event = node("boundaryEvent", " attachedToRef='" + task.entry() + "'", "<compensateEventDefinition/>");
         Block handler = node("serviceTask", external() + " isForCompensation='true'", "");
-        associations.append("<association id='%s' associationDirection='One' sourceRef='%s' targetRef='%s'/>".formatted(id("a"), event.exit(), handler.entry()));
+        associations.append("<association id='%s' associationDirection='One' sourceRef='%s' targetRef='%s'/>"
+                .formatted(id("a"), event.exit(), handler.entry()));
         return task;
     }
 
     private Block conditionalEvent() {
         String flag = compute(RandomValueType.BOOLEAN, false);
-        Block waiting = node("intermediateCatchEvent", "", "<conditionalEventDefinition>" + expression("condition", chance(50) ? flag : "${" + flag + "}") + "</conditionalEventDefinition>");
-        return chain(assign(flag, "false"), split("parallel", waiting, chain(branch(() -> work("s")), assign(flag, "true"))));
+        Block waiting = node(
+                "intermediateCatchEvent",
+                "",
+                "<conditionalEventDefinition>" + expression("condition", chance(50) ? flag : "${" + flag + "}")
+                        + "</conditionalEventDefinition>");
+        return chain(
+                assign(flag, "false"),
+                split("parallel", waiting, chain(branch(() -> work("s")), assign(flag, "true"))));
     }
 
     private Block computedTimer() {
         boolean date = chance(50);
         String name = compute(date ? RandomValueType.DATE : RandomValueType.DURATION, false);
-        return chain(assign(name, date ? "date(\"2027-01-05\")" : "duration(\"P1DT1S\")"), node("intermediateCatchEvent", async(), timer(date ? "Date" : "Duration", "${" + name + "}")));
+        return chain(
+                assign(name, date ? "date(\"2027-01-05\")" : "duration(\"P1DT1S\")"),
+                node("intermediateCatchEvent", async(), timer(date ? "Date" : "Duration", "${" + name + "}")));
     }
 
     private String trigger(boolean repeats) {
-        if (chance(50)) { return event(chance(50) ? "message" : "signal", id("e")); }
-        return repeats ? timer("Cycle", pick(List.of("R2/PT1H", "0 0 9 * * ?", "R/2020-01-31T09:00/P1M", "R1/2020-01-01/P1D"))) : chance(50) ? timer("Duration", "P1W") : timer("Date", "2027-01-06T09:00:00");
+        if (chance(50)) {
+            return event(chance(50) ? "message" : "signal", id("e"));
+        }
+        return repeats
+                ? timer("Cycle", pick(List.of("R2/PT1H", "0 0 9 * * ?", "R/2020-01-31T09:00/P1M", "R1/2020-01-01/P1D")))
+                : chance(50) ? timer("Duration", "P1W") : timer("Date", "2027-01-06T09:00:00");
     }
 
-    private static String timer(String kind, String value) { return "<timerEventDefinition><time%1$s>%2$s</time%1$s></timerEventDefinition>".formatted(kind, value); }
+    private static String timer(String kind, String value) {
+        return "<timerEventDefinition><time%1$s>%2$s</time%1$s></timerEventDefinition>".formatted(kind, value);
+    }
 
-    private String event(String kind, String id) { return "<%sEventDefinition %<sRef='%s'/>".formatted(kind, declare(kind, id)); }
+    private String event(String kind, String id) {
+        return "<%sEventDefinition %<sRef='%s'/>".formatted(kind, declare(kind, id));
+    }
 
     private String declare(String kind, String id) {
         declarations.append("<%s id='%s' name='it-%s'/>%n".formatted(kind, id, id.startsWith(key) ? id : key + id));
         return id;
     }
 
-    private static String external() { return " camunda:type='external' camunda:topic='it-work'"; }
+    private static String external() {
+        return " camunda:type='external' camunda:topic='it-work'";
+    }
 
     private Block work(String prefix) {
         String id = id(prefix);
-        RandomValueType type = pick(Stream.of(RandomValueType.values()).filter(any -> !any.samples.isEmpty() && !any.isTemporal()).toList());
+        RandomValueType type = pick(Stream.of(RandomValueType.values())
+                .filter(any -> !any.samples.isEmpty() && !any.isTemporal())
+                .toList());
         String mappings = variables.isEmpty() || chance(50) ? "" : mappings();
         String result = define(type, false);
         inputs.put(id, Map.of(result, Map.of("value", pick(type.samples))));
@@ -294,14 +456,27 @@ final class RandomModel {
         List<Object> fields = new ArrayList<>();
         Map<String, Object> values = new TreeMap<>();
         for (int i = 0; i < size; i++) {
-            RandomValueType type = pick(Stream.of(RandomValueType.values()).filter(any -> !any.component.isEmpty()).toList());
+            RandomValueType type = pick(Stream.of(RandomValueType.values())
+                    .filter(any -> !any.component.isEmpty())
+                    .toList());
             boolean personal = chance(30, Feature.PERSONAL);
             String name = define(type, personal);
-            Map<String, Object> field = new TreeMap<>(Map.of("key", name, "type", type.component, "properties", personal ? Map.of() : Map.of("privacy", "public")));
-            if (type.isTemporal()) { field.putAll(Map.of("type", "datetime", "subtype", type.component)); }
-            else if (type == RandomValueType.LIST) { field.put("values", List.of(Map.of("label", "a", "value", "a"), Map.of("label", "b", "value", "b"))); }
+            Map<String, Object> field = new TreeMap<>(Map.of(
+                    "key",
+                    name,
+                    "type",
+                    type.component,
+                    "properties",
+                    personal ? Map.of() : Map.of("privacy", "public")));
+            if (type.isTemporal()) {
+                field.putAll(Map.of("type", "datetime", "subtype", type.component));
+            } else if (type == RandomValueType.LIST) {
+                field.put("values", List.of(Map.of("label", "a", "value", "a"), Map.of("label", "b", "value", "b")));
+            }
             fields.add(field);
-            if (!chance(15, Feature.OMITTED)) { values.put(name, pick(type.samples)); }
+            if (!chance(15, Feature.OMITTED)) {
+                values.put(name, pick(type.samples));
+            }
         }
         inputs.put(owner, values);
         String id = key + "-" + ++ids;
@@ -312,7 +487,9 @@ final class RandomModel {
     private Block decision() {
         String id = key + "-" + ++ids;
         Variable input = pick(variables);
-        String test = pick(input.type().conditions.stream().filter(text -> !text.startsWith("$")).toList());
+        String test = pick(input.type().conditions.stream()
+                .filter(text -> !text.startsWith("$"))
+                .toList());
         String result = compute(RandomValueType.NUMBER, input.personal());
         files.put(id + ".dmn", """
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d%1$s" name="d" namespace="urn:random">
@@ -322,8 +499,17 @@ final class RandomModel {
                 <rule id="r1"><inputEntry><text>true</text></inputEntry><outputEntry><text>10.10</text></outputEntry></rule>
                 <rule id="r2"><inputEntry><text>-</text></inputEntry><outputEntry><text>20.20</text></outputEntry></rule>
               </decisionTable></decision>
-            </definitions>""".formatted(id, chance(50) ? "hitPolicy='FIRST'" : "hitPolicy='COLLECT' aggregation='SUM'", escape(test.replace("X", input.name())), result));
-        return node("businessRuleTask", " camunda:decisionRef='%s' camunda:decisionRefBinding='deployment' camunda:resultVariable='%s' camunda:mapDecisionResult='singleEntry'".formatted(id, result) + async(), "");
+            </definitions>""".formatted(
+                        id,
+                        chance(50) ? "hitPolicy='FIRST'" : "hitPolicy='COLLECT' aggregation='SUM'",
+                        escape(test.replace("X", input.name())),
+                        result));
+        return node(
+                "businessRuleTask",
+                " camunda:decisionRef='%s' camunda:decisionRefBinding='deployment' camunda:resultVariable='%s' camunda:mapDecisionResult='singleEntry'"
+                                .formatted(id, result)
+                        + async(),
+                "");
     }
 
     private String condition() {
@@ -333,7 +519,9 @@ final class RandomModel {
 
     private Formula formula() {
         Variable source = pick(variables);
-        RandomValueType type = chance(25) ? pick(List.of(RandomValueType.DURATION, RandomValueType.PERIOD, RandomValueType.CONTEXT)) : source.type();
+        RandomValueType type = chance(25)
+                ? pick(List.of(RandomValueType.DURATION, RandomValueType.PERIOD, RandomValueType.CONTEXT))
+                : source.type();
         String text = type == source.type() && chance(30) ? pick(List.of("X", "${X}")) : pick(type.mappings);
         return new Formula(text.replace("X", source.name()), type, source.personal() && text.contains("X"));
     }
@@ -348,41 +536,74 @@ final class RandomModel {
             input = parameter("input", text, formula.text());
         }
         use(Feature.OUTPUT_MAPPING);
-        return "<camunda:inputOutput>" + input + parameter("output", compute(formula.type(), formula.personal()), text) + "</camunda:inputOutput>";
+        return "<camunda:inputOutput>" + input + parameter("output", compute(formula.type(), formula.personal()), text)
+                + "</camunda:inputOutput>";
     }
 
-    private Block assign(String name, String text) { return node("task", "", extensions("<camunda:inputOutput>" + parameter("output", name, text) + "</camunda:inputOutput>")); }
+    private Block assign(String name, String text) {
+        return node(
+                "task",
+                "",
+                extensions("<camunda:inputOutput>" + parameter("output", name, text) + "</camunda:inputOutput>"));
+    }
 
     private String parameter(String kind, String name, String text) {
-        return "<camunda:%1$sParameter name='%2$s'>%3$s</camunda:%1$sParameter>".formatted(kind, name, isFeel(text) ? "<camunda:script scriptFormat='feel'>" + escape(text) + "</camunda:script>" : escape(text));
+        return "<camunda:%1$sParameter name='%2$s'>%3$s</camunda:%1$sParameter>"
+                .formatted(
+                        kind,
+                        name,
+                        isFeel(text)
+                                ? "<camunda:script scriptFormat='feel'>" + escape(text) + "</camunda:script>"
+                                : escape(text));
     }
 
-    private String expression(String tag, String text) { return "<%1$s xsi:type='tFormalExpression'%2$s>%3$s</%1$s>".formatted(tag, isFeel(text) ? " language='feel'" : "", escape(text)); }
+    private String expression(String tag, String text) {
+        return "<%1$s xsi:type='tFormalExpression'%2$s>%3$s</%1$s>"
+                .formatted(tag, isFeel(text) ? " language='feel'" : "", escape(text));
+    }
 
-    private boolean isFeel(String text) { return use(text.startsWith("$") ? Feature.JUEL : Feature.FEEL) == Feature.FEEL; }
+    private boolean isFeel(String text) {
+        return use(text.startsWith("$") ? Feature.JUEL : Feature.FEEL) == Feature.FEEL;
+    }
 
     private String compute(RandomValueType type, boolean personal) {
         String name = define(type, personal);
-        if (!personal) { computed.add(name); }
+        if (!personal) {
+            computed.add(name);
+        }
         return name;
     }
 
     private String define(RandomValueType type, boolean personal) {
         String name = id("v");
         variables.add(new Variable(name, use(type), personal));
-        if (!personal) { publicFacts.add(name); }
+        if (!personal) {
+            publicFacts.add(name);
+        }
         return name;
     }
 
-    private static String property(String name, String value) { return "<camunda:properties><camunda:property name='%s' value='%s'/></camunda:properties>".formatted(name, value); }
+    private static String property(String name, String value) {
+        return "<camunda:properties><camunda:property name='%s' value='%s'/></camunda:properties>"
+                .formatted(name, value);
+    }
 
-    private static String extensions(String content) { return "<extensionElements>" + content + "</extensionElements>"; }
+    private static String extensions(String content) {
+        return "<extensionElements>" + content + "</extensionElements>";
+    }
 
-    private static String escape(String text) { return text.replace("<", "&lt;"); }
+    private static String escape(String text) {
+        return text.replace("<", "&lt;");
+    }
 
-    private String async() { return (chance(12, Feature.ASYNC_BEFORE) ? " camunda:asyncBefore='true'" : "") + (chance(12, Feature.ASYNC_AFTER) ? " camunda:asyncAfter='true'" : ""); }
+    private String async() {
+        return (chance(12, Feature.ASYNC_BEFORE) ? " camunda:asyncBefore='true'" : "")
+                + (chance(12, Feature.ASYNC_AFTER) ? " camunda:asyncAfter='true'" : "");
+    }
 
-    private Block node(String tag, String attributes, String content) { return node(id("n"), tag, attributes, content); }
+    private Block node(String tag, String attributes, String content) {
+        return node(id("n"), tag, attributes, content);
+    }
 
     private Block node(String id, String tag, String attributes, String content) {
         String name = chance(3, Feature.LONG_NAME) ? " name='" + "名".repeat(chance(97) ? 255 : 300) + "'" : "";
@@ -391,23 +612,39 @@ final class RandomModel {
     }
 
     private Block chain(Block... blocks) {
-        for (int i = 1; i < blocks.length; i++) { flow(id("f"), blocks[i - 1], blocks[i], ""); }
+        for (int i = 1; i < blocks.length; i++) {
+            flow(id("f"), blocks[i - 1], blocks[i], "");
+        }
         return new Block(blocks[0].entry(), blocks[blocks.length - 1].exit());
     }
 
     private void flow(String id, Block from, Block to, String condition) {
-        xml.append("<sequenceFlow id='%s' sourceRef='%s' targetRef='%s'>%s</sequenceFlow>%n".formatted(id, from.exit(), to.entry(), condition.isEmpty() ? "" : expression("conditionExpression", condition)));
+        xml.append("<sequenceFlow id='%s' sourceRef='%s' targetRef='%s'>%s</sequenceFlow>%n"
+                .formatted(
+                        id,
+                        from.exit(),
+                        to.entry(),
+                        condition.isEmpty() ? "" : expression("conditionExpression", condition)));
     }
 
-    private String id(String prefix) { return prefix + ++ids + (chance(4, Feature.LONG_NAME) ? "_".repeat(53) : ""); }
+    private String id(String prefix) {
+        return prefix + ++ids + (chance(4, Feature.LONG_NAME) ? "_".repeat(53) : "");
+    }
 
     private boolean chance(int percent, Feature... features) {
         boolean hit = random.nextInt(100) < percent;
-        if (hit) { used.addAll(List.of(features)); }
+        if (hit) {
+            used.addAll(List.of(features));
+        }
         return hit;
     }
 
-    private <T extends Enum<?>> T use(T item) { used.add(item); return item; }
+    private <T extends Enum<?>> T use(T item) {
+        used.add(item);
+        return item;
+    }
 
-    private <T> T pick(List<T> choices) { return choices.get(random.nextInt(choices.size())); }
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
 }

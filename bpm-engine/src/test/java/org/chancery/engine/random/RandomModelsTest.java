@@ -1,33 +1,34 @@
 package org.chancery.engine.random;
 
-import org.chancery.engine.node.EngineNode;
-import java.util.Locale;
-import java.util.Random;
-import org.chancery.engine.IntegrityService;
-import org.chancery.engine.OfficeFixture;
-import java.time.Duration;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.DynamicTest;
-import org.chancery.engine.conformance.LedgerConformance;
-import java.nio.file.Path;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import org.chancery.engine.EachDatabase;
-import java.util.ArrayList;
 import java.io.PrintWriter;
-import org.chancery.engine.EngineException;
-import org.junit.jupiter.api.TestFactory;
-import java.util.stream.LongStream;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
-import org.chancery.engine.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import org.chancery.engine.conformance.CheckerFinding;
 import java.nio.file.Files;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.chancery.engine.EachDatabase;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.OfficeFixture;
+import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.node.EngineNode;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
 /** What deploys, runs (I8); what runs, verifies (I5). {@code ./chancery bench models} runs more seeds. */
 @EachDatabase
 class RandomModelsTest {
@@ -42,8 +43,10 @@ class RandomModelsTest {
     /** Dynamic tests have no time limit, which a long run would exceed. */
     @TestFactory
     Stream<DynamicTest> modelIsRefusedOrRunsAndIsCertified(@TempDir Path directory) {
-        Stream<DynamicTest> batches = LongStream.iterate(FIRST, seed -> seed < FIRST + COUNT, seed -> seed + MODELS_PER_NODE)
-            .mapToObj(seed -> DynamicTest.dynamicTest("from seed " + seed, () -> runBatch(seed, Files.createTempDirectory(directory, "node"))));
+        Stream<DynamicTest> batches = LongStream.iterate(
+                        FIRST, seed -> seed < FIRST + COUNT, seed -> seed + MODELS_PER_NODE)
+                .mapToObj(seed -> DynamicTest.dynamicTest(
+                        "from seed " + seed, () -> runBatch(seed, Files.createTempDirectory(directory, "node"))));
         return Stream.concat(batches, Stream.of(DynamicTest.dynamicTest("coverage", this::checkCoverage)));
     }
 
@@ -57,13 +60,20 @@ class RandomModelsTest {
                     run(office, model, new Random(seed), from);
                 } catch (Throwable failure) {
                     Path saved = save(seed, model, records(office, from), failure);
-                    if (!(failure instanceof EngineException.ModelRefused)) { failures.add(saved + ": " + failure); }
+                    if (!(failure instanceof EngineException.ModelRefused)) {
+                        failures.add(saved + ": " + failure);
+                    }
                 }
             }
-            assertThat(office.node.integrity().check(Duration.ofMinutes(5)).hasDifferences()).as("integrity alarm").isFalse();
-EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.clock).findings().forEach(finding -> failures.add("with all values: " + finding));
+            assertThat(office.node.integrity().check(Duration.ofMinutes(5)).hasDifferences())
+                    .as("integrity alarm")
+                    .isFalse();
+            EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.clock)
+                    .findings()
+                    .forEach(finding -> failures.add("with all values: " + finding));
         }
-        failures.forEach(System.out::println);assertThat(failures).isEmpty();
+        failures.forEach(System.out::println);
+        assertThat(failures).isEmpty();
     }
 
     private void run(OfficeFixture office, RandomModel model, Random random, long from) throws Throwable {
@@ -75,14 +85,20 @@ EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.cloc
         assertThat(office.check(number).unchecked()).isEmpty();
 
         List<JsonNode> records = records(office, from);
-        List<Map.Entry<String, JsonNode>> values = records.stream().flatMap(record -> record.path("transitions").valueStream())
-            .filter(step -> step.path("type").asText().equals("variable"))
-            .flatMap(step -> step.path("facts").propertyStream()).filter(fact -> model.computed.contains(fact.getKey())).toList();
+        List<Map.Entry<String, JsonNode>> values = records.stream()
+                .flatMap(record -> record.path("transitions").valueStream())
+                .filter(step -> step.path("type").asText().equals("variable"))
+                .flatMap(step -> step.path("facts").propertyStream())
+                .filter(fact -> model.computed.contains(fact.getKey()))
+                .toList();
         if (!values.isEmpty()) {
             assertThat(replay(office, records, number)).as("before the change").isEmpty();
             Map.Entry<String, JsonNode> fact = values.get(random.nextInt(values.size()));
-            fact.setValue(JsonCodec.JSON.valueToTree(fact.getValue().isBoolean() ? !fact.getValue().asBoolean() : 4711));
-            assertThat(replay(office, records, number)).as("after changing %s", fact.getKey()).isNotEmpty();
+            fact.setValue(JsonCodec.JSON.valueToTree(
+                    fact.getValue().isBoolean() ? !fact.getValue().asBoolean() : 4711));
+            assertThat(replay(office, records, number))
+                    .as("after changing %s", fact.getKey())
+                    .isNotEmpty();
             forged++;
         }
     }
@@ -94,7 +110,10 @@ EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.cloc
     }
 
     private static List<JsonNode> records(OfficeFixture office, long from) {
-        return LongStream.range(from, office.ledger.head().size()).mapToObj(office.ledger::leaf).map(JsonCodec::parseRecord).toList();
+        return LongStream.range(from, office.ledger.head().size())
+                .mapToObj(office.ledger::leaf)
+                .map(JsonCodec::parseRecord)
+                .toList();
     }
 
     private void checkCoverage() {
@@ -102,16 +121,27 @@ EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.cloc
         assertThat(deployed * 100).as("deployed, in percent of %d", COUNT).isGreaterThanOrEqualTo(COUNT * 90);
         if (COUNT >= 15) { // fewer serve to repeat a failure
             assertThat(forged).isGreaterThan(COUNT / 3);
-            assertThat(used).contains(RandomModel.Construct.values()).contains(RandomModel.Feature.values()).contains(RandomModel.Start.values()).contains(RandomValueType.values());
+            assertThat(used)
+                    .contains(RandomModel.Construct.values())
+                    .contains(RandomModel.Feature.values())
+                    .contains(RandomModel.Start.values())
+                    .contains(RandomValueType.values());
         }
     }
 
-    private static Path save(long seed, RandomModel model, List<JsonNode> records, Throwable failure) throws IOException {
+    private static Path save(long seed, RandomModel model, List<JsonNode> records, Throwable failure)
+            throws IOException {
         Path directory = Files.createDirectories(Path.of("target", "random-models", Long.toString(seed)));
-        for (Map.Entry<String, String> file : model.files.entrySet()) { Files.writeString(directory.resolve(file.getKey()), file.getValue()); }
+        for (Map.Entry<String, String> file : model.files.entrySet()) {
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
+        }
         Files.writeString(directory.resolve("inputs.json"), JsonCodec.write(model.inputs));
-        Files.write(directory.resolve("records.jsonl"), records.stream().map(JsonNode::toString).toList());
-        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(directory.resolve("failure.txt")))) { failure.printStackTrace(out); }
+        Files.write(
+                directory.resolve("records.jsonl"),
+                records.stream().map(JsonNode::toString).toList());
+        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(directory.resolve("failure.txt")))) {
+            failure.printStackTrace(out);
+        }
         return directory;
     }
 }
