@@ -30,7 +30,7 @@ public final class TestSummary {
     private static final int SLOWEST = 10;
     private static final int LOGS_SHOWN = 5;
     private static final int LOG_LINES = 25;
-    private static final int LINE_WIDTH = 240;
+    private static final int LINE_WIDTH = 2_000; // enough for a page snapshot, since CI keeps no reports
 
     private record TestResult(String name, Optional<String> failure, Optional<String> skipReason) {}
 
