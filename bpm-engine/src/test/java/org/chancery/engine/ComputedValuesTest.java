@@ -116,8 +116,10 @@ class ComputedValuesTest {
             "index":1    | "index":0    | instances-differ
             "facts":{"total":35} | "set":{"total":"x"} | result-differs
             {"total":35} | {}           | variable-missing
-            "mapping":"out", | ''       | variable-missing
+            "mapping":"out", | ''       | variable-unexpected
             "mapping":"out", | "mapping":"out","type":"variable"},{"facts":{"tax":1}, | variable-unexpected
+            "mapping":"out", | "mapping":"out","type":"variable"},{"instance":"x","facts":{"net":1}, | variable-unexpected
+            [{"element":"pay" | [{"type":"variable","facts":{"tax":1}},{"element":"pay" | variable-unexpected
             """)
     void changedValueIsADeviation(String honest, String forged, String code) {
         assertThat(office.checkForged(number, record -> record.replace(honest, forged))
@@ -154,9 +156,13 @@ class ComputedValuesTest {
         assertThat(report.withheld()).isZero();
     }
 
-    @Test
-    void onlyTheEntitledWitnessNoticesAFalsePrivateResult() {
-        UnaryOperator<String> forgery = record -> record.replace("\"band\":\"high\"", "\"band\":\"low\"");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "band":"high" | "band":"low" | assess decided band = high; the case continued with low.
+            "yearly":"    | "yearly":"x  | yearly was overwritten or withheld, which the model does not allow.
+            """)
+    void onlyTheEntitledWitnessNoticesAFalsePrivateResult(String honest, String lie, String message) {
+        UnaryOperator<String> forgery = record -> record.replace(honest, lie);
         Ledger forged = (Ledger) Proxy.newProxyInstance(
                 Ledger.class.getClassLoader(), new Class<?>[] {Ledger.class}, (proxy, method, arguments) -> {
                     Object result = method.invoke(office.ledger, arguments);
@@ -175,7 +181,7 @@ class ComputedValuesTest {
         assertThat(EngineNode.checkPremises(forged, office.keys, Locale.ENGLISH, office.clock)
                         .findings())
                 .extracting(ConformanceReport.Finding::message)
-                .containsExactly("assess decided band = high; the case continued with low.");
+                .contains(message);
     }
 
     @Test

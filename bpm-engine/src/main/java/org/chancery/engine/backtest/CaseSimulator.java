@@ -51,6 +51,7 @@ final class CaseSimulator {
         scheduler = new SimulationScheduler(recordedCase.process.start.at());
         waitStates = new WaitStateSimulator(plan, recordedCase, horizon, stepResults, evaluator, scheduler);
         root = new SimulationToken(plan.model().process(), new SimulatedVariables(name -> outcome.readWithheld = true));
+        root.variables.personalFields.addAll(plan.personalFields);
     }
 
     /** @param originalPlan the version under which the case was recorded */

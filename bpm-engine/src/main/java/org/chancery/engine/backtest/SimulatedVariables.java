@@ -1,8 +1,10 @@
 package org.chancery.engine.backtest;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.chancery.engine.conformance.EvaluationFacts;
 
@@ -15,6 +17,9 @@ final class SimulatedVariables {
     private final Optional<SimulatedVariables> parent;
     private final Map<String, StepEffect.Assigned> local = new HashMap<>();
     private final Consumer<String> onWithheldRead;
+
+    /** In the root scope, the personal fields. A simulation never decrypts them. */
+    final Set<String> personalFields = new HashSet<>();
 
     /** @param onWithheldRead called with the name of each non-public value that is read */
     SimulatedVariables(Consumer<String> onWithheldRead) {
@@ -45,7 +50,7 @@ final class SimulatedVariables {
         if (found != null && found.withheld()) {
             onWithheldRead.accept(name);
         }
-        return found == null ? null : found.value();
+        return found != null ? found.value() : owningScope(name).personalFields.contains(name) ? UNKNOWN : null;
     }
 
     /**

@@ -3,6 +3,7 @@ package org.chancery.engine.backtest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ final class SimulationPlan {
     private static final int MAX_SEARCH_ELEMENTS = 2_000;
 
     final String hash;
+    final Set<String> personalFields = new HashSet<>();
     final Map<String, DmnDecision> decisions = new HashMap<>();
 
     private final Map<String, Set<String>> forms = new HashMap<>();
@@ -65,6 +67,10 @@ final class SimulationPlan {
     private void parseForm(String name, String text) {
         try {
             FormSchema form = FormSchema.parse(text);
+            form.fields().stream()
+                    .filter(FormField::personal)
+                    .map(FormField::key)
+                    .forEach(personalFields::add);
             forms.put(
                     form.id(),
                     form.fields().stream()

@@ -172,6 +172,9 @@ final class CaseReplayer {
             default -> {
                 if (InterventionChecker.ADMIN_TRANSITIONS.contains(step.type())) {
                     InterventionChecker.requireRole(step, recordState, findings);
+                    if (step.type().equals("edited")) {
+                        variables.onEdited();
+                    }
                 } else if (!NON_FLOW_TRANSITIONS.contains(step.type()) && !MODULE_TRANSITIONS.contains(step.type())) {
                     findings.addUnchecked(step, step.element(), "element-kind", Set.of(step.type()));
                 }
@@ -184,7 +187,7 @@ final class CaseReplayer {
         if (!isUncheckable()) {
             try {
                 new RecordEndChecker(state, recordState, feel, findings, last).check();
-                last.ifPresent(variables::reportMissing);
+                last.ifPresent(variables::endOfRecord);
                 slaClock.endOfRecord(last);
             } catch (RuntimeException | StackOverflowError e) {
                 onCheckerFailure(last.orElseThrow(), e);

@@ -107,6 +107,17 @@ public final class LedgerConformance {
             fields.putAll(disclosed.fields().getOrDefault(name, Map.of()));
         });
         entry.steps().forEach(step -> step.facts().putAll(disclosed.variables().getOrDefault(step.number(), Map.of())));
+        entry.steps().stream()
+                .filter(step -> disclosed.falseCommitments().containsKey(step.number())
+                        && affected.containsKey(step.caseName()))
+                .forEach(step -> affected.get(step.caseName())
+                        .replay()
+                        .findings()
+                        .addDeviation(
+                                step,
+                                "",
+                                "variable-unexpected",
+                                Map.of("fact", disclosed.falseCommitments().get(step.number()))));
         List<CheckerFinding> found = read(entry, affected);
         affected.values().stream()
                 .filter(CaseReplayTracker::hasEnded)

@@ -78,4 +78,15 @@ public final class ModelDom {
         return new ModelExpression(
                 text(element), language.isEmpty() ? attribute(element, "expressionLanguage") : language);
     }
+
+    /** Returns a task's result variable, which has two spellings. */
+    static String resultVariable(DomElement task) {
+        String name = extension(task, "resultVariable");
+        return name.isEmpty() ? extension(task, "resultVariableName") : name;
+    }
+
+    static Stream<DomElement> walk(DomElement element) {
+        return Stream.concat(
+                Stream.of(element), element.getChildElements().stream().flatMap(ModelDom::walk));
+    }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.engine.value.CaseValues;
 
 /** Checks multi-instance activities: the instance count, when each may start and when enough have ended. */
 final class MultiInstanceChecker {
@@ -95,7 +96,7 @@ final class MultiInstanceChecker {
         Object recorded = body.facts.getOrDefault(COUNT, 0);
         if (!expected.known()) {
             findings.addUnchecked(step, body.node.id(), expected);
-        } else if (!RecordedValues.areEqual(expected.value(), recorded)) {
+        } else if (!CaseValues.toText(expected.value()).equals(CaseValues.toText(recorded))) {
             reportMismatch(step, body, RecordedValues.format(recorded), RecordedValues.format(expected.value()));
         }
     }

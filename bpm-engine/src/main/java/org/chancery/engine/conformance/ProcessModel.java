@@ -24,7 +24,8 @@ public record ProcessModel(
         Map<String, ProcessNode> nodes,
         Set<String> publicFacts,
         Optional<Duration> retention,
-        boolean exOfficio) {
+        boolean exOfficio,
+        VariableSources sources) {
 
     /** A node and the elements that a token would pass from there to a target, excluding the target. */
     public record Route(ProcessNode node, List<String> skipped) {}
@@ -154,7 +155,8 @@ public record ProcessModel(
             Map<String, ProcessNode> nodes,
             Set<String> publicFacts,
             Optional<Duration> retention,
-            boolean exOfficio) {
-        return new ProcessModel(process, new HashMap<>(nodes), Set.copyOf(publicFacts), retention, exOfficio);
+            boolean exOfficio,
+            VariableSources sources) {
+        return new ProcessModel(process, new HashMap<>(nodes), Set.copyOf(publicFacts), retention, exOfficio, sources);
     }
 }

@@ -96,7 +96,13 @@ public final class ProcessModelParser {
                 property(process, "exOfficio").limit(1).map(String::strip).anyMatch("true"::equals)
                         && children(process, "startEvent")
                                 .allMatch(start -> extension(start, "formRef").isEmpty());
-        return ProcessModel.of(parseNode(process, Kind.PROCESS, ""), nodes, facts, retention, exOfficio);
+        return ProcessModel.of(
+                parseNode(process, Kind.PROCESS, ""),
+                nodes,
+                facts,
+                retention,
+                exOfficio,
+                VariableSources.parse(process, nodes.values()));
     }
 
     private static Stream<String> property(DomElement process, String name) {
@@ -175,14 +181,8 @@ public final class ProcessModelParser {
                 attribute(element, "calledElement"),
                 parseBinding(element, kind == Kind.CALL ? "calledElement" : "decisionRef"),
                 VariableMapping.parseAll(element),
-                Stream.concat(
-                                Stream.of(element),
-                                Stream.concat(
-                                        element.getChildElements().stream(),
-                                        ModelDom.extensions(element, "executionListener")))
-                        .anyMatch(
-                                part -> !(extension(part, "delegateExpression") + attribute(part, "delegateExpression"))
-                                        .isEmpty()));
+                !extension(child(element, "messageEventDefinition").orElse(element), "delegateExpression")
+                        .isEmpty());
     }
 
     private static MultiInstance parseMultiInstance(DomElement loop) {
@@ -224,7 +224,7 @@ public final class ProcessModelParser {
     private static ProcessNode.DecisionCall parseDecisionCall(DomElement element) {
         return new ProcessNode.DecisionCall(
                 extension(element, "decisionRef"),
-                extension(element, "resultVariable"),
+                ModelDom.resultVariable(element),
                 extension(element, "mapDecisionResult"));
     }
 }

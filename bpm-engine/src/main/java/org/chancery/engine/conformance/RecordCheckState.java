@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.chancery.engine.expression.DecisionOutcome;
+import org.chancery.engine.value.CaseValues;
 
 /** The state collected from one record's transitions for a case, since a transaction is checked as a whole. */
 final class RecordCheckState {
@@ -134,6 +135,6 @@ final class RecordCheckState {
     }
 
     boolean wasAssigned(String fact, Object value) {
-        return assigned.getOrDefault(fact, List.of()).stream().anyMatch(known -> RecordedValues.areEqual(known, value));
+        return assigned.getOrDefault(fact, List.of()).stream().anyMatch(known -> CaseValues.areEqual(known, value));
     }
 }

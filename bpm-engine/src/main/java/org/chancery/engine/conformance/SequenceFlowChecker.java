@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.conformance.ProcessNode.Flow;
 import org.chancery.engine.conformance.ProcessNode.Kind;
+import org.chancery.engine.value.CaseValues;
 
 /** Checks which outgoing flows a case may take, and when a join may fire. */
 final class SequenceFlowChecker {
@@ -116,7 +117,7 @@ final class SequenceFlowChecker {
             if (!known.containsKey(name) && !setInThisRecord) {
                 findings.addDeviation(
                         step, node.id(), "fact-unfounded", Map.of("fact", name, "used", RecordedValues.format(value)));
-            } else if (!setInThisRecord && !RecordedValues.areEqual(known.get(name), value)) {
+            } else if (!setInThisRecord && !CaseValues.areEqual(known.get(name), value)) {
                 findings.addDeviation(
                         step,
                         node.id(),

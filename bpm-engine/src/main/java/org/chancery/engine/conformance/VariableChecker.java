@@ -8,7 +8,6 @@ import static org.chancery.engine.conformance.VariableMapping.OUTPUT;
 import static org.chancery.engine.conformance.VariableMapping.RESULT;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +33,10 @@ final class VariableChecker {
     private final List<RecordStep> inputs = new ArrayList<>();
     private final List<DueMapping> due = new ArrayList<>();
 
-    /** The variables computed since the last handler ran. Nothing else in the record has a reason to change them. */
-    private final Set<String> computed = new HashSet<>();
+    /** Deviations, unless the record turns out to submit a form. Witnesses do not know which fields a form has. */
+    private final List<CheckerFinding> unlessFormSubmitted = new ArrayList<>();
+
+    private boolean formSubmitted;
 
     private Optional<ReplayedActivity> lastStarted = Optional.empty();
 
@@ -74,12 +75,10 @@ final class VariableChecker {
             expect(activity, RESULT);
         }
         inputs.clear(); // any others belong to an activity that an event interrupted before it started
-        if (activity.node.callsHandler()) {
-            computed.clear();
-        }
     }
 
     void onActivityEnded(ReplayedActivity activity) {
+        formSubmitted |= activity.node.is(ProcessNode.Kind.USER);
         if (!activity.multiInstanceBody) {
             expect(activity, OUTPUT);
         }
@@ -208,25 +207,32 @@ final class VariableChecker {
                             shown ? RecordedValues.format(expected.value()) : "?"));
         }
         mapping.target().get().put(mapping.name(), recorded);
-        computed.add(mapping.name());
     }
 
-    /** Applies values that no mapping computes. */
+    /** Applies values that no mapping computes. They arrive with the command, before any step starts, or from a handler. */
     private void accept(RecordStep step, Map<String, Object> values) {
-        Optional<ReplayScope> scope = state.scope(step.instance());
-        scope.map(found -> found.facts)
-                .or(() -> state.activity(step.instance()).or(() -> lastStarted).map(ReplayedActivity::locals))
-                .ifPresent(holder -> holder.putAll(values));
-        if (scope.filter(found -> found.multiInstanceBody).isPresent()) {
-            values.remove(MultiInstanceChecker.COUNT); // checked with the instances
+        Optional<ReplayScope> named = state.scope(step.instance());
+        Optional<ReplayedActivity> task =
+                state.activity(step.instance()).or(() -> lastStarted); // a passed one has no tag
+        Optional<ReplayScope> scope = named.or(() -> task.map(found -> found.scope));
+        if (scope.isEmpty()) {
+            return;
         }
-        Set<String> publicFacts = scope.map(found -> found.model.publicFacts()).orElse(Set.of());
+        named.map(found -> found.facts).orElseGet(() -> task.get().locals()).putAll(values);
+        values.keySet().retainAll(scope.get().model.publicFacts());
+        VariableSources sources = scope.get().model.sources();
+        boolean byHandler = sources.hasListeners()
+                || lastStarted.filter(started -> started.node.callsHandler()).isPresent();
+        boolean atStart = scope.get().owner.isEmpty() && !scope.get().started;
         values.forEach((name, value) -> {
-            if (computed.contains(name) || value == WITHHELD && publicFacts.contains(name)) {
-                findings.addDeviation(step, "", "variable-unexpected", Map.of("fact", name));
+            CheckerFinding unexpected = findings.newDeviation(step, "", "variable-unexpected", Map.of("fact", name));
+            boolean explained = byHandler || atStart || sources.supplied().contains(name);
+            if (value == WITHHELD || !explained && lastStarted.isPresent()) {
+                findings.add(unexpected);
+            } else if (!explained && sources.computed().contains(name)) {
+                unlessFormSubmitted.add(unexpected);
             }
         });
-        values.keySet().retainAll(publicFacts);
         if (!values.isEmpty()) {
             String facts = String.join(", ", values.keySet());
             lastStarted.ifPresentOrElse(
@@ -248,6 +254,18 @@ final class VariableChecker {
                                     step.actor()
                                             .map(RecordStep.StepActor::organisation)
                                             .orElse("-"))));
+        }
+    }
+
+    /** An administrator corrects what was entered in a form. */
+    void onEdited() {
+        formSubmitted = true;
+    }
+
+    void endOfRecord(RecordStep last) {
+        reportMissing(last);
+        if (!formSubmitted) {
+            unlessFormSubmitted.forEach(findings::add);
         }
     }
 

@@ -43,9 +43,10 @@ record VariableMapping(String kind, String name, boolean local, Source source) {
                     .filter(parameter -> attribute(parameter, "businessKey").isEmpty())
                     .forEach(parameter -> all.add(parseCallParameter(kind, parameter)));
         }
-        String result = ModelDom.extension(element, "resultVariable");
-        String expression = ModelDom.extension(element, "expression");
-        if (element.getLocalName().equals("serviceTask") && !result.isEmpty() && !expression.isEmpty()) {
+        DomElement task = ModelDom.child(element, "messageEventDefinition").orElse(element);
+        String result = ModelDom.resultVariable(task);
+        String expression = ModelDom.extension(task, "expression");
+        if (!result.isEmpty() && !expression.isEmpty()) {
             all.add(new VariableMapping(RESULT, result, false, expression(expression, "")));
         }
         return List.copyOf(all);

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.chancery.engine.gate.CommandBudget;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
@@ -41,6 +43,7 @@ public final class PersonalValueSession implements PersonalValue.Store {
     private static final CommandBudget ROWS_DECRYPTED = new CommandBudget(100_000);
 
     private final SubjectKeyStore keys;
+    private final Map<String, List<String>> earlierDefinitions = new HashMap<>();
     private final Supplier<DeploymentResourceCache> files;
 
     private PersonalValueSession(SubjectKeyStore keys, Supplier<DeploymentResourceCache> files) {
@@ -65,25 +68,43 @@ public final class PersonalValueSession implements PersonalValue.Store {
 
     @Override
     public Optional<PersonalValue> findField(ExecutionEntity execution, String name) {
-        List<ExecutionEntity> processes = Stream.iterate(
-                        execution,
-                        Objects::nonNull,
-                        at -> at.getProcessInstance().getSuperExecution())
-                .toList();
+
         Connection connection = TransactionRunner.connection(Context.getCommandContext());
-        return processes.stream()
-                .flatMap(process -> files.get().forms(process.getProcessDefinitionId()))
+        return definitionsOfCase(execution)
+                .flatMap(files.get()::forms)
                 .flatMap(form -> form.field(name).stream())
                 .filter(FormField::personal)
                 .min(Comparator.comparing(FormField::readOnly))
                 .flatMap(field -> new CaseRepository(connection)
-                        .findByNumber(processes.getLast().getProcessBusinessKey())
+                        .findByNumber(execution.getProcessBusinessKey())
                         .map(found -> read(connection, found, field)));
+    }
+
+    /** Fields belong to the whole case, so the forms of callers and of earlier called processes count too. */
+    private Stream<String> definitionsOfCase(ExecutionEntity execution) {
+        List<String> running = Stream.iterate(
+                        execution,
+                        Objects::nonNull,
+                        at -> at.getProcessInstance().getSuperExecution())
+                .map(ExecutionEntity::getProcessDefinitionId)
+                .toList();
+        boolean calls = files.get().process(running.getLast()).steps().values().stream()
+                .anyMatch(step -> step.tag().equals("callActivity"));
+        return calls
+                ? Stream.concat(
+                        running.stream(),
+                        earlierDefinitions
+                                .computeIfAbsent(
+                                        execution.getRootProcessInstanceId(),
+                                        new CaseHistoryService(execution.getProcessEngine())::findDefinitionIds)
+                                .stream())
+                : running.stream();
     }
 
     private PersonalValue read(Connection connection, CaseEntity caseEntity, FormField field) {
         List<PersonalFieldRepository.EncryptedRow> rows = new PersonalFieldRepository(connection, keys)
                 .loadRows(caseEntity.number()).stream()
+                        .filter(PersonalFieldRepository.EncryptedRow::hasContent)
                         .filter(row ->
                                 PersonalFieldRepository.fieldKey(row.field()).equals(field.key()))
                         .toList();

@@ -52,7 +52,7 @@ public final class PrivateValueReader {
         List<ParsedTransition> transitions = new ParsedRecord(leaf, same -> Optional.of(part)).transitions();
         List<String> numbers =
                 part.cases().stream().filter(casesByNumber::containsKey).toList();
-        DisclosedValues disclosed = new DisclosedValues(new HashMap<>(), new HashMap<>());
+        DisclosedValues disclosed = new DisclosedValues(new HashMap<>(), new HashMap<>(), new HashMap<>());
         for (String number : numbers) {
             String pseudonym = RecordDigests.pseudonym(casesByNumber.get(number).salt(), number);
             List<ParsedTransition> own = transitions.stream()
@@ -66,30 +66,41 @@ public final class PrivateValueReader {
                         CommittedValueResolver.resolve(
                                 leaf, part, casesByNumber.get(number).salt(), ParsedRecord::transitions)
                                 .stream())
-                .filter(value -> transitions.get(value.transition()).type().equals("variable")
-                        && value.opened().isPresent())
-                .forEach(value -> open(
-                        value,
-                        part,
-                        disclosed.variables().computeIfAbsent(value.transition(), first -> new HashMap<>())));
+                .filter(value -> transitions.get(value.transition()).type().equals("variable"))
+                .forEach(value -> {
+                    if (!open(
+                            value,
+                            part,
+                            disclosed.variables().computeIfAbsent(value.transition(), first -> new HashMap<>()))) {
+                        disclosed.falseCommitments().put(value.transition(), value.name());
+                    }
+                });
         return disclosed;
     }
 
-    private void open(CommittedValue committed, PrivatePart part, Map<String, Object> variables) {
-        StoredVariable stored =
-                StoredVariable.parse(committed.opened().orElseThrow().value());
+    /** Adds the variable unless it has been erased. Returns false if the record does not hold what it commits to. */
+    private boolean open(CommittedValue committed, PrivatePart part, Map<String, Object> variables) {
+        if (committed.opened().isEmpty()) {
+            return false;
+        }
+        StoredVariable stored = StoredVariable.parse(committed.opened().get().value());
         if (!stored.isPersonal()) {
             variables.put(committed.name(), stored.value());
-            return;
+            return true;
         }
-        images(part, "ACT_HI_DETAIL")
+        Optional<byte[]> ciphertext = images(part, "ACT_HI_DETAIL")
                 .filter(detail -> stored.text().equals(detail.value("TEXT_")))
                 .flatMap(detail -> images(part, "ACT_GE_BYTEARRAY")
                         .filter(bytes -> bytes.key()[0].equals(detail.value("BYTEARRAY_ID_"))))
                 .findFirst()
-                .flatMap(bytes -> PersonalValueSession.open(
-                        keys, new PersonalValue.Encrypted((byte[]) bytes.value("BYTES_"), stored.text())))
+                .map(bytes -> (byte[]) bytes.value("BYTES_"));
+        ciphertext
+                .flatMap(bytes -> PersonalValueSession.open(keys, new PersonalValue.Encrypted(bytes, stored.text())))
                 .ifPresent(personal -> variables.put(committed.name(), personal.value()));
+        return variables.containsKey(committed.name())
+                || ciphertext.stream()
+                        .flatMap(bytes -> JointKey.readSubjects(bytes).stream())
+                        .anyMatch(keys::isErased);
     }
 
     private Map<String, Object> readFields(
@@ -111,6 +122,7 @@ public final class PrivateValueReader {
                 unknown.add(name); // a handler changed it at some point within this record
             }
         });
+        data.rows().values().removeIf(row -> !row.hasContent());
         data.rows().values().stream()
                 .filter(row -> keys.find(row.personId()).isEmpty())
                 .forEach(row -> unknown.add(PersonalFieldRepository.fieldKey(row.field())));

@@ -161,4 +161,9 @@ public record FormField(
                 .collect(Collectors.toMap(
                         FormField::key, item -> item.parseStored(CaseValues.toText(row.get(item.key)))));
     }
+
+    /** Returns whether a condition can hide this input or one of its items. */
+    public boolean hasConditionalInput() {
+        return !readOnly && (!limits.hiddenIf().isEmpty() || items.stream().anyMatch(FormField::hasConditionalInput));
+    }
 }

@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.FieldValidator;
+import org.chancery.engine.expression.FeelExpression;
 import org.chancery.engine.value.CaseValueCodec;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.engine.value.ValueKind;
@@ -38,6 +40,11 @@ public final class FormInputValidator {
 
     /** Maximum number of entries in a list of persons, since each needs a key. */
     public static final int MAX_PERSONS = 100;
+
+    private static final int MAX_ENTRIES = 1_000;
+
+    /** Bounds the work of conditions, which run for each entry of a list. */
+    private static final long MAX_CONDITION_UNITS = 10_000_000;
 
     /** The value of a cleared personal field, whose stored value is to be removed. */
     public static final String CLEARED = "";
@@ -73,7 +80,8 @@ public final class FormInputValidator {
     /** @param stored the values that the form showed; conditions read its read-only fields from here, not from the input */
     public Map<String, Object> validate(FormSchema form, Map<String, ?> entered, Map<String, ?> stored) {
         List<Problem> problems = new ArrayList<>();
-        Map<String, Object> values = validateFields(form.fields(), entered, stored, "", problems);
+        Map<String, Object> values = validateFields(
+                form.fields(), entered, new ShownValues(new HashMap<>(stored), new AtomicLong()), "", problems);
         if (!problems.isEmpty()) {
             throw new InvalidInput(problems);
         }
@@ -88,7 +96,8 @@ public final class FormInputValidator {
         }
         return isEmpty(raw)
                 ? null
-                : convert(field, field.key(), raw, Map.of(), problems).orElseThrow(() -> new InvalidInput(problems));
+                : convert(field, field.key(), raw, new ShownValues(Map.of(), new AtomicLong()), problems)
+                        .orElseThrow(() -> new InvalidInput(problems));
     }
 
     /** Converts a stored value to the type that form-js expects. Personal values are stored as text. */
@@ -108,17 +117,9 @@ public final class FormInputValidator {
     }
 
     private Map<String, Object> validateFields(
-            List<FormField> fields,
-            Map<String, ?> entered,
-            Map<String, ?> outer,
-            String prefix,
-            List<Problem> problems) {
+            List<FormField> fields, Map<String, ?> entered, ShownValues outer, String prefix, List<Problem> problems) {
         Map<String, Object> values = new LinkedHashMap<>();
-        Map<String, Object> shown = new HashMap<>(outer);
-        fields.stream()
-                .filter(field -> !field.readOnly())
-                .forEach(field -> shown.put(field.key(), toConditionValue(field, entered.get(field.key()))));
-        shown.put("this", new HashMap<>(shown));
+        ShownValues shown = outer.with(fields, entered);
         Map<String, Object> remaining = new LinkedHashMap<>(entered);
         for (FormField field : fields) {
             boolean given = remaining.containsKey(field.key());
@@ -127,14 +128,14 @@ public final class FormInputValidator {
                 continue; // the UI sends read-only values back; this is neither an error nor a change
             }
             String name = prefix + field.key();
-            boolean hidden = isHidden(field, shown);
+            boolean hidden = shown.hides(field);
             boolean required = !hidden && isRequired(field, entered);
             if (!hidden && !isEmpty(raw) && !(required && isUnticked(field, raw))) {
                 convert(field, name, raw, shown, problems).ifPresent(value -> values.put(field.key(), value));
             } else if (required) {
                 problems.add(problem(name, "field.required"));
             } else if ((given || hidden) && prefix.isEmpty() && field.personal()) {
-                clearedValue(field, raw).ifPresent(value -> values.put(field.key(), value));
+                clearedValue(field, hidden ? List.of() : raw).ifPresent(value -> values.put(field.key(), value));
             }
         }
         reportUnknown(remaining.keySet(), prefix, problems);
@@ -152,13 +153,31 @@ public final class FormInputValidator {
                 };
     }
 
-    private static boolean isHidden(FormField field, Map<String, Object> shown) {
-        try {
-            return field.limits().hiddenIf().stream()
-                    .anyMatch(condition -> Boolean.TRUE.equals(
-                            condition.evaluate(name -> CaseValues.normalize(shown.get(name)), ZoneOffset.UTC)));
-        } catch (EngineException unusableInput) {
-            return false; // form-js shows the field too
+    /** What conditions read at one level of a form, and the work that they have done for the whole submission. */
+    private record ShownValues(Map<String, Object> values, AtomicLong spent) {
+
+        ShownValues with(List<FormField> fields, Map<String, ?> entered) {
+            Map<String, Object> own = new HashMap<>();
+            fields.stream()
+                    .filter(field -> !field.readOnly())
+                    .forEach(field -> own.put(field.key(), toConditionValue(field, entered.get(field.key()))));
+            Map<String, Object> all = new HashMap<>(values);
+            all.putAll(own);
+            all.put("this", own);
+            return new ShownValues(all, spent);
+        }
+
+        boolean hides(FormField field) {
+            if (spent.get() > MAX_CONDITION_UNITS) {
+                throw new EngineException.NotPermitted(FeelExpression.TOO_COSTLY, Map.of());
+            }
+            try {
+                return field.limits().hiddenIf().stream()
+                        .anyMatch(condition ->
+                                Boolean.TRUE.equals(condition.evaluate(values::get, ZoneOffset.UTC, spent::addAndGet)));
+            } catch (EngineException unusableInput) {
+                return false; // form-js shows the field too
+            }
         }
     }
 
@@ -195,7 +214,7 @@ public final class FormInputValidator {
     }
 
     private Optional<Object> convert(
-            FormField field, String name, Object raw, Map<String, ?> shown, List<Problem> problems) {
+            FormField field, String name, Object raw, ShownValues shown, List<Problem> problems) {
         return switch (field.kind()) {
             case TEXT -> convertText(field, name, raw, problems);
             case NUMBER -> convertNumber(field, name, raw, problems);
@@ -313,12 +332,13 @@ public final class FormInputValidator {
     }
 
     private Optional<Object> convertList(
-            FormField field, String name, Object raw, Map<String, ?> shown, List<Problem> problems) {
+            FormField field, String name, Object raw, ShownValues shown, List<Problem> problems) {
         if (!(raw instanceof List<?> entries)) {
             return reject(problems, problem(name, "field.list"));
         }
-        if (field.isPersonList() && entries.size() > MAX_PERSONS) {
-            return reject(problems, new Problem(name, "field.too-many", Map.of("max", MAX_PERSONS)));
+        int max = field.isPersonList() ? MAX_PERSONS : MAX_ENTRIES;
+        if (entries.size() > max) {
+            return reject(problems, new Problem(name, "field.too-many", Map.of("max", max)));
         }
         int before = problems.size();
         List<Map<String, Object>> typed = new ArrayList<>();

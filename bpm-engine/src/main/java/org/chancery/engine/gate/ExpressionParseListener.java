@@ -15,7 +15,7 @@ import org.operaton.bpm.engine.impl.Condition;
 import org.operaton.bpm.engine.impl.bpmn.behavior.CallActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.MultiInstanceActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.ServiceTaskExpressionActivityBehavior;
-import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
+import org.operaton.bpm.engine.impl.bpmn.helper.BpmnProperties;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.core.model.CallableElementParameter;
@@ -27,7 +27,6 @@ import org.operaton.bpm.engine.impl.el.ElValueProvider;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
-import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.operaton.bpm.engine.impl.scripting.ScriptCondition;
 import org.operaton.bpm.engine.impl.scripting.ScriptValueProvider;
 import org.operaton.bpm.engine.impl.util.xml.Element;
@@ -52,6 +51,9 @@ final class ExpressionParseListener implements BpmnParseListener {
             activity.getIoMapping().getInputParameters().forEach(parameter -> adapt(parameter, "input"));
             activity.getIoMapping().getOutputParameters().forEach(parameter -> adapt(parameter, "output"));
         }
+        activity.getProperties()
+                .get(BpmnProperties.OPERATON_ERROR_EVENT_DEFINITION)
+                .forEach(error -> error.setExpression(toCondition(error.getExpression())));
         switch (activity.getActivityBehavior()) {
             case MultiInstanceActivityBehavior loop -> adapt(loop);
             case CallActivityBehavior call -> {
@@ -63,18 +65,13 @@ final class ExpressionParseListener implements BpmnParseListener {
         }
     }
 
-    @Override
-    public void parseServiceTask(Element task, ScopeImpl scope, ActivityImpl activity) {
-        String result = task.attributeNS(BpmnParse.OPERATON_BPMN_EXTENSIONS_NS, "resultVariable");
-        if (activity.getActivityBehavior() instanceof ServiceTaskExpressionActivityBehavior && result != null) {
-            Expression expression = parse(task.attributeNS(BpmnParse.OPERATON_BPMN_EXTENSIONS_NS, "expression"));
-            activity.setActivityBehavior(new ServiceTaskExpressionActivityBehavior(
-                    new ReadOnlyExpression(
-                            expression.getExpressionText(),
-                            false,
-                            variables -> map("result", result, variables, expression::getValue)),
-                    result));
-        }
+    /** Returns the behaviour of a step that stores the value of its {@code camunda:expression}. */
+    static ServiceTaskExpressionActivityBehavior storeResult(String text, String variable) {
+        Expression expression = parse(text);
+        return new ServiceTaskExpressionActivityBehavior(
+                new ReadOnlyExpression(
+                        text, false, variables -> map("result", variable, variables, expression::getValue)),
+                variable);
     }
 
     private static void adapt(IoParameter parameter, String kind) {
@@ -140,9 +137,7 @@ final class ExpressionParseListener implements BpmnParseListener {
         }
         Expression completion = loop.getCompletionConditionExpression();
         if (completion != null) {
-            TypedCondition condition = new TypedCondition(completion.getExpressionText(), completion::getValue);
-            loop.setCompletionConditionExpression(
-                    new ReadOnlyExpression(condition.text(), false, variables -> condition.evaluate(variables, null)));
+            loop.setCompletionConditionExpression(toCondition(completion));
         }
     }
 
@@ -159,6 +154,11 @@ final class ExpressionParseListener implements BpmnParseListener {
             return items;
         }
         throw wrongType(expression.getExpressionText());
+    }
+
+    private static ReadOnlyExpression toCondition(Expression expression) {
+        TypedCondition condition = new TypedCondition(expression.getExpressionText(), expression::getValue);
+        return new ReadOnlyExpression(condition.text(), false, variables -> condition.evaluate(variables, null));
     }
 
     private static Expression parse(String juel) {

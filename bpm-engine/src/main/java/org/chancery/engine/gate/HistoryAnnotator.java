@@ -192,6 +192,10 @@ final class HistoryAnnotator implements HistoryEventHandler {
     private static boolean isDerived(ExecutionEntity holder, HistoricVariableUpdateEventEntity event) {
         return LOOP_VARIABLES.contains(event.getVariableName())
                 || holder.isEventScope()
+                || holder.isConcurrent()
+                        && holder.getActivity() == null
+                        && holder.hasVariableLocal(LOOP_COUNTER)
+                        && event.isEventOfType(HistoryEventTypes.VARIABLE_INSTANCE_CREATE)
                 || holder.getActivity() != null
                         && holder.getActivity().getActivityBehavior() instanceof MultiInstanceActivityBehavior loop
                         && event.getVariableName().equals(loop.getCollectionElementVariable());

@@ -6,6 +6,7 @@ import javax.xml.parsers.SAXParserFactory;
 import javax.xml.validation.Schema;
 import javax.xml.validation.SchemaFactory;
 import org.operaton.bpm.engine.impl.Condition;
+import org.operaton.bpm.engine.impl.bpmn.behavior.ServiceTaskExpressionActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
 import org.operaton.bpm.engine.impl.core.model.BaseCallableElement;
@@ -71,5 +72,15 @@ public class SharedSchemaBpmnParse extends BpmnParse {
                 parseResultVariable(task),
                 task.attributeNS(OPERATON_BPMN_EXTENSIONS_NS, "mapDecisionResult", "")));
         return activity;
+    }
+
+    @Override
+    public void parseServiceTaskLike(ActivityImpl activity, String name, Element task, Element properties) {
+        super.parseServiceTaskLike(activity, name, task, properties);
+        String result = parseResultVariable(task);
+        if (result != null && activity.getActivityBehavior() instanceof ServiceTaskExpressionActivityBehavior) {
+            activity.setActivityBehavior(ExpressionParseListener.storeResult(
+                    task.attributeNS(OPERATON_BPMN_EXTENSIONS_NS, "expression"), result));
+        }
     }
 }

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -43,7 +42,9 @@ public final class SendMessageDelegate implements JavaDelegate {
                 .process(execution.getProcessDefinitionId())
                 .messaging();
         MessageDeclarations.OutgoingMessage sending = model.outgoing().get(execution.getCurrentActivityId());
-        String recipient = Objects.toString(execution.getVariable(sending.recipient()), "")
+        String recipient = values(execution, Set.of(sending.recipient()))
+                .getOrDefault(sending.recipient(), "")
+                .toString()
                 .strip()
                 .toUpperCase(Locale.ROOT);
         MailboxRepository.Envelope envelope = new MailboxRepository.Envelope(

@@ -17,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.operaton.bpm.engine.HistoryService;
 import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.history.HistoricProcessInstance;
 import org.operaton.bpm.engine.history.HistoricTaskInstance;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
 
@@ -258,5 +259,13 @@ public record CaseHistoryService(ProcessEngine engine) {
     public static String activitiesEndedBetween() {
         return "ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and ACT_ID_ = ?"
                 + " and END_TIME_ >= cast(? as timestamp) and END_TIME_ < cast(? as timestamp)";
+    }
+
+    /** Returns the definitions of the processes that a case has started in earlier transactions. */
+    public List<String> findDefinitionIds(String rootId) {
+        return history().createHistoricProcessInstanceQuery().rootProcessInstanceId(rootId).list().stream()
+                .map(HistoricProcessInstance::getProcessDefinitionId)
+                .distinct()
+                .toList();
     }
 }

@@ -23,6 +23,9 @@ import org.chancery.ledger.Sha256;
 public final class PersonalFieldCipher {
     private static final int SALT_BYTES = 16;
 
+    /** The size of an encrypted empty value: nonce, salt and tag. */
+    static final int EMPTY_BYTES = 12 + SALT_BYTES + 16;
+
     /** An encrypted value and its commitment in unpadded base64url. */
     public record Encrypted(byte[] ciphertext, String commitment) {}
 

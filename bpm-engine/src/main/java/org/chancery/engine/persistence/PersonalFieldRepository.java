@@ -58,7 +58,13 @@ public record PersonalFieldRepository(Connection connection, SubjectKeyStore key
     }
 
     /** A row as stored, still encrypted. */
-    public record EncryptedRow(String field, String personId, byte[] ciphertext) {}
+    public record EncryptedRow(String field, String personId, byte[] ciphertext) {
+
+        /** Returns false for a cleared value, even after its key has been erased. */
+        public boolean hasContent() {
+            return ciphertext.length > PersonalFieldCipher.EMPTY_BYTES;
+        }
+    }
 
     /**
      * Inserts or replaces a field.

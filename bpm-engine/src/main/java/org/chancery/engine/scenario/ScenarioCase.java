@@ -16,10 +16,14 @@ import org.chancery.engine.CaseService.Step;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.task.Task;
@@ -51,9 +55,18 @@ public final class ScenarioCase {
     public Optional<String> fact(String name) {
         return new CaseHistoryService(environment.engine())
                 .findVariable(rootId(), name)
+                .map(value -> value instanceof PersonalValue.Encrypted encrypted ? decrypt(encrypted) : value)
                 .map(value -> value instanceof Date date
                         ? environment.timeFormat().format(date.toInstant())
-                        : value.toString());
+                        : CaseValues.toText(value));
+    }
+
+    /** A sandbox holds only invented data. */
+    private Object decrypt(PersonalValue.Encrypted value) {
+        return new TransactionRunner(
+                        (ProcessEngineConfigurationImpl) environment.engine().getProcessEngineConfiguration())
+                .run(connection -> PersonalValue.Store.current().orElseThrow().decrypt(value))
+                .value();
     }
 
     /** Returns the latest notification to the applicant. */

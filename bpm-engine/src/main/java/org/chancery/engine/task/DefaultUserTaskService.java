@@ -111,6 +111,16 @@ public final class DefaultUserTaskService implements UserTaskService {
         });
     }
 
+    private static Optional<Object> readVariable(TaskEntity task, FormField field) {
+        ExpressionScope scope = new ExpressionScope(task);
+        try {
+            return Optional.ofNullable(scope.read(field.key()))
+                    .filter(value -> field.personal() || !scope.hasReadPersonal());
+        } catch (EngineException.NotPermitted erased) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns only the case values that the form shows. */
     private Map<String, Object> formValues(Connection connection, TaskEntity task, FormSchema form, CaseEntity file) {
         Map<String, PersonalFieldRepository.Decrypted> personal =
@@ -118,10 +128,9 @@ public final class DefaultUserTaskService implements UserTaskService {
         Map<String, Object> values = new HashMap<>();
         for (FormField field : form.fields()) {
             // Never fill a public field with personal data: submitting the form would store it in plaintext.
-            ExpressionScope scope = new ExpressionScope(task);
+
             Optional<Object> value = task.hasVariable(field.key())
-                    ? Optional.ofNullable(scope.read(field.key()))
-                            .filter(read -> field.personal() || !scope.hasReadPersonal())
+                    ? readVariable(task, field)
                     : Optional.ofNullable(personal.get(field.key()))
                             .filter(stored -> field.personal())
                             .flatMap(PersonalFieldRepository.Decrypted::value);
@@ -192,9 +201,7 @@ public final class DefaultUserTaskService implements UserTaskService {
         UserTaskPermissions permissions = UserTaskPermissions.of(task, actor);
         permissions.requireNotExcluded(permissions.requireWorkScope());
         FormSchema form = form(task);
-        Map<String, Object> shown = form.fields().stream()
-                        .allMatch(field ->
-                                field.readOnly() || field.limits().hiddenIf().isEmpty())
+        Map<String, Object> shown = form.fields().stream().noneMatch(FormField::hasConditionalInput)
                 ? Map.of()
                 : caseOf(connection, task)
                         .map(file -> formValues(connection, task, form, file))

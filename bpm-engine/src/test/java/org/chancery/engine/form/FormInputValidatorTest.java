@@ -367,4 +367,14 @@ class FormInputValidatorTest {
                    "properties": {"privacy": "public", "requiredIf": "%s"}}]}
                 """.formatted(condition);
     }
+
+    @Test
+    void conditionsOfAllEntriesShareOneBudget() throws Exception {
+        FormSchema form = FormSchema.parse("""
+                {"id":"f","components":[{"type":"dynamiclist","path":"rows","components":[
+                  {"type":"textfield","key":"note","conditional":{"hide":"=count(rows) > 3"}}]}]}""");
+
+        assertThatThrownBy(() -> input.validate(form, Map.of("rows", Collections.nCopies(1_000, Map.of()))))
+                .hasMessageContaining("model.budget-exceeded");
+    }
 }
