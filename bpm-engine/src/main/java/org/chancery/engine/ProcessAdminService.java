@@ -198,7 +198,14 @@ public interface ProcessAdminService {
         JOB,
         WORKER,
         /** A message from another case. It is redelivered automatically. */
-        MESSAGE
+        MESSAGE,
+        /** A task that no member of staff may take. The incident ends once someone may. */
+        TASK;
+
+        /** Returns whether an operator can retry the step. */
+        public boolean isRetryable() {
+            return this == JOB || this == WORKER;
+        }
     }
 
     /**

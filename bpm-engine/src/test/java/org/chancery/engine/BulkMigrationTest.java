@@ -31,7 +31,8 @@ class BulkMigrationTest {
     private static final int LEFT_BEHIND = 7;
 
     /** The model without the four-eyes rule, and with a final task after the payment. */
-    private static final String OLD = BPMN.replace("separateFrom", "after").replace("<endEvent id=\"done\"/>", """
+    private static final String OLD =
+            BPMN.replace("separateFrom", "custom:after").replace("<endEvent id=\"done\"/>", """
                     <userTask id="done" camunda:candidateGroups="amr" camunda:formRef="decide"
                       camunda:formRefBinding="deployment"/>
                     <sequenceFlow id="f6" sourceRef="done" targetRef="filed"/>

@@ -387,7 +387,7 @@ class ManualInterventionTest {
 
     @Test
     void whatAnOfficialSawStaysLockedWhenAMigrationTakesTheirTaskAway() throws InterruptedException {
-        String plain = BPMN.replace("separateFrom", "after");
+        String plain = BPMN.replace("separateFrom", "custom:after");
         fixture.deploy(plain);
         String number = fixture.submitAndRunJobs();
         fixture.complete(AMR_LI, number);
@@ -402,7 +402,7 @@ class ManualInterventionTest {
     void migratingUserCannotPerformEitherFourEyesStep() throws InterruptedException {
         Actor both = new Actor(
                 AMR_LI.personId(), "amr", Set.of(Actor.Role.CLERK, Actor.Role.PROCESS_OPERATOR), AMR_LI.groups());
-        fixture.deploy(BPMN.replace("separateFrom", "after"));
+        fixture.deploy(BPMN.replace("separateFrom", "custom:after"));
         String number = fixture.submitAndRunJobs();
         String task = fixture.engine.tasks().inbox(both, number).getFirst().id();
         fixture.deploy(BPMN);

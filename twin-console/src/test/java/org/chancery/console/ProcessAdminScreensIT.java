@@ -47,7 +47,7 @@ class ProcessAdminScreensIT {
               <process id="print" isExecutable="true">
                 <startEvent id="applied" camunda:formRef="apply" camunda:formRefBinding="deployment"/>
                 <sequenceFlow id="f1" sourceRef="applied" targetRef="press"/>
-                <serviceTask id="press" camunda:asyncBefore="true" camunda:expression="${copies * 2}">
+                <serviceTask id="press" camunda:asyncBefore="true" camunda:expression="${1 / (copies == 'two' ? 0 : 1)}">
                   <extensionElements><camunda:failedJobRetryTimeCycle>R1/PT0S</camunda:failedJobRetryTimeCycle>
                   </extensionElements></serviceTask>
                 <sequenceFlow id="f2" sourceRef="press" targetRef="done"/>

@@ -18,7 +18,6 @@ import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Item;
 import org.chancery.engine.ProcessAdminService.Mapping;
 import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.ProcessAdminService.Source;
 import org.chancery.engine.ProcessAdminService.State;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.model.DeploymentResourceCache;
@@ -29,7 +28,9 @@ record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentRes
     DryRun dryRun(Connection connection, Request request) {
         if (request.act() == BatchAction.RETRY) {
             IncidentRepository incidents = new IncidentRepository(connection);
-            Optional<Cause> cause = incidents.cause(request.subject()).filter(one -> one.source() != Source.MESSAGE);
+            Optional<Cause> cause = incidents
+                    .cause(request.subject())
+                    .filter(one -> one.source().isRetryable());
             List<Item> items = cause.stream()
                     .flatMap(one -> incidents.findByCause(one, DryRun.MAX_ITEMS).stream())
                     .map(incident -> new Item(shard, incident.id(), incident.caseNumber()))

@@ -43,6 +43,7 @@ record IncidentOperations(ProcessEngine engine, InstantSource clock) {
         switch (row.incident().source()) {
             case JOB -> engine.getManagementService().setJobRetries(id, 1);
             case WORKER -> engine.getExternalTaskService().setRetries(id, 1);
+            case TASK -> throw new NotPermitted("task.unclaimable", Map.of());
             case MESSAGE -> throw new NotPermitted("operation.automatic-retry", Map.of());
         }
     }

@@ -14,6 +14,7 @@ import org.chancery.engine.ProcessAdminService.Incident;
 import org.chancery.engine.ProcessAdminService.Source;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.task.UnclaimableTaskMonitor;
 
 /** Queries the engine's root cause incidents, ignoring the copies propagated to calling processes. */
 record IncidentRepository(Connection connection) {
@@ -105,6 +106,7 @@ record IncidentRepository(Connection connection) {
         return switch (row.getString(3)) {
             case "failedJob" -> Source.JOB;
             case "failedExternalTask" -> Source.WORKER;
+            case UnclaimableTaskMonitor.INCIDENT -> Source.TASK;
             default -> Source.MESSAGE;
         };
     }

@@ -11,6 +11,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.ParsedTransition;
+import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.shard.ShardIdScheme;
@@ -30,7 +31,7 @@ import org.chancery.ledger.Leaf;
 record CaseMessage(String id, String name, Leaf leaf, int position, String recipient, Map<String, Object> fields) {
 
     /** The field that holds the sending case's number, for replies. Present in every message. */
-    static final String SENDER = "sender";
+    static final String SENDER = MessageDeclarations.SENDER;
 
     static final Comparator<CaseMessage> SEND_ORDER =
             Comparator.comparingLong((CaseMessage one) -> one.leaf().index()).thenComparingInt(CaseMessage::position);

@@ -38,7 +38,7 @@ public final class DefaultModelCheckService implements ModelCheckService {
     @Override
     public Result check(Actor actor, ModelFiles files) {
         return transactions.run(connection -> {
-            DeploymentValidator validator = new DeploymentValidator(checker, files.resources());
+            DeploymentValidator validator = new DeploymentValidator(checker, files.resources(), true);
             List<Finding> errors = new ArrayList<>(deploymentErrors(validator));
             errors.addAll(validator.applyRules(releaseRules));
             List<Finding> warnings = new ArrayList<>(validator.warnings());

@@ -38,7 +38,9 @@ public final class DeploymentGuard implements Deployer {
         }
         Map<String, byte[]> resources = new HashMap<>();
         deployment.getResources().forEach((name, resource) -> resources.put(name, resource.getBytes()));
-        List<Finding> findings = new DeploymentValidator(checker, resources).errors();
+        List<Finding> findings = new DeploymentValidator(
+                        checker, resources, ActorContext.current().isPresent())
+                .errors();
         if (!findings.isEmpty()) {
             throw new ModelRefused(findings);
         }

@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.model.lint.BpmnLinter;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.ParseException;
 import org.operaton.bpm.engine.Problem;
 import org.operaton.bpm.engine.ProcessEngineException;
@@ -36,11 +38,20 @@ final class DeploymentValidator {
     private final List<Finding> readErrors = new ArrayList<>();
     private final ParsedDeployment files;
     private final List<BpmnLinter> linters;
+    private final List<Finding> dataFlow;
+    private final OrganisationRules organisation;
 
-    /** @param resources file name to content */
-    DeploymentValidator(ModelRuleChecker checker, Map<String, byte[]> resources) {
+    /**
+     * @param resources file name to content
+     * @param checkOrganisation false when the node itself deploys, which must not depend on who is on the staff
+     */
+    DeploymentValidator(ModelRuleChecker checker, Map<String, byte[]> resources, boolean checkOrganisation) {
         this.resources = new TreeMap<>(resources);
         this.files = checker.read(resources, DeploymentValidator::isDeployed, readErrors);
+        this.dataFlow = applyRules(List.of(new DataFlowRule(key -> readDeployed(checker, key))));
+        this.organisation = checkOrganisation
+                ? OrganisationRules.read(TransactionRunner.connection(Context.getCommandContext()))
+                : new OrganisationRules(Set.of());
         this.linters = files.processes().stream()
                 .map(file -> new BpmnLinter(file.name(), file.graph()))
                 .toList();
@@ -66,12 +77,22 @@ final class DeploymentValidator {
                 .flatMap(file -> checkWithEngine(file.getKey(), file.getValue()))
                 .filter(problem -> findings.stream().noneMatch(found -> isDuplicate(found, problem)))
                 .forEach(findings::add);
+        findings.addAll(applyRules(List.of(ModelRule.eachElement(organisation::checkDepartment))));
+        // An element that is already wrong would only get follow-up errors.
+        findings.addAll(dataFlow.stream()
+                .filter(problem -> !DataFlowRule.isWarning(problem)
+                        && findings.stream().noneMatch(found -> isDuplicate(found, problem)))
+                .toList());
         return findings;
     }
 
-    /** Returns the BPMN lint warnings. */
     List<Finding> warnings() {
-        return linters.stream().flatMap(linter -> linter.warnings().stream()).toList();
+        return Stream.of(
+                        linters.stream().flatMap(linter -> linter.warnings().stream()),
+                        dataFlow.stream().filter(DataFlowRule::isWarning),
+                        ModelRule.eachElement(organisation::checkWorker).check(files))
+                .flatMap(found -> found)
+                .toList();
     }
 
     /** Applies the rules to the readable files. */
@@ -163,6 +184,16 @@ final class DeploymentValidator {
                 .map(start ->
                         context.getProcessDefinitionManager().findLatestProcessDefinitionById(start.getConfiguration()))
                 .map(ProcessDefinition::getKey);
+    }
+
+    private static Optional<ParsedDeployment> readDeployed(ModelRuleChecker checker, String processKey) {
+        CommandContext context = Context.getCommandContext();
+        return Optional.ofNullable(context.getProcessDefinitionManager()
+                        .findLatestProcessDefinitionByKeyAndTenantId(processKey, null))
+                .map(process ->
+                        context.getResourceManager().findResourcesByDeploymentId(process.getDeploymentId()).stream()
+                                .collect(Collectors.toMap(ResourceEntity::getName, ResourceEntity::getBytes)))
+                .map(resources -> checker.read(resources, DeploymentValidator::isDeployed, new ArrayList<>()));
     }
 
     private static boolean isDeployed(String processKey) {

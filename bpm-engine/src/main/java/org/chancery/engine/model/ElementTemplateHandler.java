@@ -61,11 +61,12 @@ public sealed interface ElementTemplateHandler extends ServiceTaskHandler {
     record StartClock(SlaPolicy limits) implements ElementTemplateHandler {
 
         static final String NAME = "startLegalClock";
+        static final String PROVISIONAL = "calendarProvisional";
 
         @Override
         public void run(Context context) {
             if (context.variable(SlaPolicy.STATUTORY_DUE).isEmpty()) {
-                context.setVariable("calendarProvisional", context.startClock(limits));
+                context.setVariable(PROVISIONAL, context.startClock(limits));
             }
         }
 

@@ -22,7 +22,10 @@ public record MessageDeclarations(Map<String, OutgoingMessage> outgoing, Map<Str
     /** Extension property of a sending or receiving element; see {@link #fields}. */
     static final String FIELDS = "messageFields";
 
-    private static final String RECIPIENT = "recipient";
+    /** The field that the engine adds to every message: the number of the sending case. */
+    public static final String SENDER = "sender";
+
+    static final String RECIPIENT = "recipient";
     private static final int MAX_NAME_LENGTH = 255;
 
     /** @param recipient the variable that holds the other case's number */

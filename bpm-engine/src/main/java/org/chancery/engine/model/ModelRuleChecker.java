@@ -48,6 +48,8 @@ public final class ModelRuleChecker {
             ModelRule.eachElement(ExtensionPropertyRules::checkJurisdiction),
             ModelRule.eachElement(ExtensionPropertyRules::checkInboxColumns),
             ModelRule.eachElement(ExtensionPropertyRules::checkMessage),
+            new PropertyNameRule(),
+            new MessagePayloadRule(),
             new TemplateRule(),
             new GatewayCoverageRule(),
             DecisionRules.analyseTables(ModelCheckService.Result::errors));

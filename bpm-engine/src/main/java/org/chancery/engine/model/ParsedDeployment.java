@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.model.graph.BpmnScope;
 
 /**
  * The parsed files of a deployment.
@@ -22,4 +24,19 @@ record ParsedDeployment(
         Map<String, FormSchema> forms,
         Set<String> personalFields,
         Set<String> handlerNames,
-        Predicate<String> isDeployed) {}
+        Predicate<String> isDeployed) {
+
+    /** A process with the file and the deployment that contain it. */
+    record Process(ParsedDeployment files, ModelFile file, BpmnScope scope) {
+        String key() {
+            return scope.element().getAttribute("id");
+        }
+    }
+
+    Stream<Process> executableProcesses() {
+        return processes.stream()
+                .flatMap(file -> file.graph()
+                        .executableProcesses()
+                        .map(process -> new Process(this, file, file.graph().scopeOf(process))));
+    }
+}

@@ -33,7 +33,7 @@ final class ReachabilityGraph {
         /** The number of steps and edges that may still be visited. */
         private int remaining = 2_000_000;
 
-        private void spend(int steps) {
+        void spend(int steps) {
             remaining = Math.max(remaining - steps, -1);
             if (remaining < 0) {
                 throw new BudgetExceededException();

@@ -19,7 +19,7 @@ final class TaskAssignmentRule implements ModelRule.ElementRule {
     /** Standard BPMN performer elements (BPMN 2.0 §10.3.4), which would bypass the validated attributes. */
     private static final Set<String> PERFORMERS = Set.of("performer", "humanPerformer", "potentialOwner");
 
-    private static final Pattern GROUP = Pattern.compile("[a-z][a-z0-9-]*");
+    static final Pattern GROUP = Pattern.compile("[a-z][a-z0-9-]*");
 
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {

@@ -104,6 +104,7 @@ import org.chancery.engine.task.AuthorizedExternalTaskSelector;
 import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.engine.task.TaskAuthorizationSession;
 import org.chancery.engine.task.TaskGuardParseListener;
+import org.chancery.engine.task.UnclaimableTaskMonitor;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -372,6 +373,7 @@ public final class EngineBootstrap {
         var accounts = new DefaultAccountService(transactions, keys, organisation, c.clock());
         c.services().register(AccountService.class, accounts);
         c.leaderTasks().add(accounts::destroyErasedKeys);
+        c.leaderTasks().add(new UnclaimableTaskMonitor(transactions, c.engine().getRuntimeService(), c.clock()));
         c.leaderTasks().add(new SlaEscalationTask(transactions, c.clock()));
         prefetcher.add(inboxes::warmUp);
     }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,6 +104,7 @@ public final class Jdbc {
         switch (value) {
             case null -> statement.setNull(position, Types.BIGINT); // only time columns are nullable
             case Instant time -> statement.setLong(position, time.toEpochMilli());
+            case Timestamp time -> statement.setTimestamp(position, time);
             case Long number -> statement.setLong(position, number);
             case Integer number -> statement.setInt(position, number);
             case byte[] bytes -> statement.setBytes(position, bytes);

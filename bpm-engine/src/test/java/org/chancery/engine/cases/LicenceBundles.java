@@ -17,13 +17,13 @@ public final class LicenceBundles {
 
     /** Returns a variant whose model declares no public facts. */
     public static ServiceBundle withoutPublicFacts() {
-        return bundle(LicenceModels.BPMN.replace("publicFacts", "note"));
+        return bundle(LicenceModels.BPMN.replace("publicFacts", "custom:note"));
     }
 
     /** Returns a variant without public facts that also hides the registrar's decision from other departments. */
     public static ServiceBundle withoutPublicFactsOrResults() {
         return bundle(
-                LicenceModels.BPMN.replace("publicFacts", "note"),
+                LicenceModels.BPMN.replace("publicFacts", "custom:note"),
                 LicenceModels.REGISTER.replace("\"result\"", "\"note\""));
     }
 

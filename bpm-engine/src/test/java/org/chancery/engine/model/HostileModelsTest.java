@@ -263,7 +263,13 @@ class HostileModelsTest {
                 + "<camunda:property name='" + property + "' value='amount, citizen applicant,caseNumber'/>"
                 + "</camunda:properties></extensionElements>";
         Map<String, byte[]> files = new HashMap<>();
-        files.put("p.bpmn", bytes(process(facts)));
+        files.put(
+                "p.bpmn",
+                bytes(process(
+                        property.equals("publicFacts")
+                                ? facts
+                                : "<serviceTask id='t' camunda:type='external' camunda:topic='it-t'>" + facts
+                                        + "</serviceTask>")));
         files.put(
                 "f.form",
                 bytes("{\"id\":\"f\",\"components\":[{\"type\":\"textfield\",\"key\":\"citizen\"},"

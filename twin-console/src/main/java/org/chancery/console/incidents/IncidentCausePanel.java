@@ -26,7 +26,6 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ProcessAdminService.Cause;
 import org.chancery.engine.ProcessAdminService.Incident;
 import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.ProcessAdminService.Source;
 
 /** Shows one incident cause: the failure, the operators' note and its incidents, to retry singly or all at once. */
 class IncidentCausePanel extends Div {
@@ -80,7 +79,7 @@ class IncidentCausePanel extends Div {
                     lines.getElement().setAttribute("tabindex", "0");
                     details.add(new NativeDetails(t("incidents.trace"), lines));
                 });
-        if (buttons.getComponentCount() == 0 && cause.source() != Source.MESSAGE) {
+        if (buttons.getComponentCount() == 0 && cause.source().isRetryable()) {
             buttons.add(new ActionButton(
                             t("incidents.retry-all"),
                             () -> new BatchLauncher(context, formArea)
@@ -114,7 +113,7 @@ class IncidentCausePanel extends Div {
             rows.addRow(
                     ProcessAdminContext.caseLink(incident.caseNumber()),
                     new Span(context.time().dateTimeWithSeconds(incident.at(), getLocale())),
-                    incident.source() == Source.MESSAGE ? new Span(t("incidents.by-itself")) : retry);
+                    !incident.source().isRetryable() ? new Span(t("incidents.by-itself")) : retry);
         }
         list.removeAll();
         list.add(new H2(t("incidents.cases")), rows);

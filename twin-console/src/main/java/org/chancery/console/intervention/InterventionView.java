@@ -31,7 +31,6 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ProcessAdminService.ExecutionState;
 import org.chancery.engine.ProcessAdminService.Incident;
-import org.chancery.engine.ProcessAdminService.Source;
 import org.chancery.engine.ProcessAdminService.Variable;
 
 /** Lets an operator modify the case given in the URL. An open form retains the state that it was opened with. */
@@ -126,7 +125,7 @@ public class InterventionView extends AbstractConsoleView implements BeforeEnter
         }
         details.addItem(t("intervene.current-steps"), forms.names(caseState.tokens()));
         for (Incident incident : caseState.incidents()) {
-            Component retry = incident.source() == Source.MESSAGE
+            Component retry = !incident.source().isRetryable()
                     ? text(t("incidents.by-itself"))
                     : new ActionButton(t("act.retry"), () -> forms.retry(incident));
             status.add(MessageBanner.problem(t("incidents.at", forms.names(List.of(incident.element()))), "", retry));

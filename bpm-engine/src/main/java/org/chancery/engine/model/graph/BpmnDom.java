@@ -69,6 +69,13 @@ public final class BpmnDom {
                 : Optional.empty();
     }
 
+    /** Returns the owner's own extension elements with this name. */
+    public static Stream<Element> extensions(Element owner, String localName) {
+        return children(owner, "extensionElements")
+                .flatMap(BpmnDom::children)
+                .filter(child -> isExtension(child, localName));
+    }
+
     /** Returns whether the element is an extension property with this name. */
     public static boolean isProperty(Element element, String name) {
         return isExtension(element, "property") && name.equals(element.getAttribute("name"));

@@ -218,7 +218,10 @@ class StatisticsServiceTest {
     void supervisorSeesNoStatisticsOfAnotherDistrict() {
         Actor head = UngatedEngineFixture.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
         OrganisationService organisation = engine.organisation();
-        organisation.enrol(List.of(head));
+        organisation.enrol(List.of(
+                head,
+                UngatedEngineFixture.person("p-registrar", "amr", Role.CLERK, "amr"),
+                UngatedEngineFixture.person("p-inspector", "fire", Role.CLERK, "fire")));
         organisation.saveDepartment(ADMIN, new OrganisationService.Department("tax-east", "tax", "East", Set.of(EAST)));
         organisation.savePosition(
                 ADMIN, new OrganisationService.Position("head", "tax-east", "Head", Set.of("tax"), Set.of()));
