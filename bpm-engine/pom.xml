@@ -184,6 +184,7 @@
                 <include>org/chancery/engine/*.class</include>
                 <include>org/chancery/engine/cases/*.class</include>
                 <include>org/chancery/engine/fixtures/*</include>
+                <include>org/chancery/engine/rest/RestServerFixture*.class</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

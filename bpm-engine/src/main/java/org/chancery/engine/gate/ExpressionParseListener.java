@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.value.CaseValues;
@@ -122,11 +121,7 @@ final class ExpressionParseListener implements BpmnParseListener {
         Expression count = loop.getLoopCardinalityExpression();
         if (count != null) {
             loop.setLoopCardinalityExpression(new ReadOnlyExpression(
-                    count.getExpressionText(),
-                    false,
-                    variables -> Optional.of(CaseValues.toText(count.getValue(variables)))
-                            .filter(text -> text.matches("\\d{1,9}"))
-                            .orElseThrow(() -> wrongType(count.getExpressionText()))));
+                    count.getExpressionText(), false, variables -> evaluateCount(count, variables)));
         }
         Expression collection = loop.getCollectionVariable() == null
                 ? loop.getCollectionExpression()
@@ -139,6 +134,15 @@ final class ExpressionParseListener implements BpmnParseListener {
         if (completion != null) {
             loop.setCompletionConditionExpression(toCondition(completion));
         }
+    }
+
+    /** The command's budget stops a loop long before the largest count. */
+    private static int evaluateCount(Expression expression, VariableScope variables) {
+        String count = CaseValues.toText(expression.getValue(variables));
+        if (!count.matches("\\d{1,18}")) {
+            throw wrongType(expression.getExpressionText());
+        }
+        return Math.clamp(Long.parseLong(count), 0, Integer.MAX_VALUE);
     }
 
     /** A sequential loop reads its collection again for each instance, so the collection must not shrink. */

@@ -11,9 +11,7 @@ import org.chancery.engine.gate.ExpressionScope;
 import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.gate.ReadOnlyExpression;
 import org.chancery.engine.value.CaseValues;
-import org.operaton.bpm.dmn.engine.impl.spi.el.ElProvider;
 import org.operaton.bpm.engine.ProcessEngineException;
-import org.operaton.bpm.engine.impl.el.ElProviderCompatible;
 import org.operaton.bpm.engine.impl.el.Expression;
 import org.operaton.bpm.engine.impl.el.ExpressionManager;
 
@@ -21,8 +19,7 @@ import org.operaton.bpm.engine.impl.el.ExpressionManager;
  * Evaluates all of Operaton's JUEL as a {@link JuelTemplate}, including expressions from outside a validated deployment,
  * such as queries. Service task handlers resolve before variables, so a variable cannot shadow one.
  */
-public record RestrictedExpressionEvaluator(Map<Object, Object> handlers)
-        implements ExpressionManager, ElProviderCompatible {
+public record RestrictedExpressionEvaluator(Map<Object, Object> handlers) implements ExpressionManager {
 
     /** An expression has no loops, so its result is at most as long as its source and the texts that it reads. */
     private static final CommandBudget CHARACTERS_READ = new CommandBudget(5_000_000);
@@ -68,11 +65,4 @@ public record RestrictedExpressionEvaluator(Map<Object, Object> handlers)
     /** Ignores Operaton's clock and user functions, which models must not call. */
     @Override
     public void addFunction(String name, Method function) {}
-
-    @Override
-    public ElProvider toElProvider() {
-        return text -> {
-            throw new ProcessEngineException("Decisions must use FEEL");
-        };
-    }
 }

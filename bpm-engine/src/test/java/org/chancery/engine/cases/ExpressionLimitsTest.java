@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.operaton.bpm.engine.impl.el.ElProviderCompatible;
+import org.operaton.bpm.engine.impl.pvm.runtime.ExecutionImpl;
 import org.operaton.bpm.engine.runtime.Incident;
 import org.operaton.bpm.engine.variable.Variables;
 
@@ -202,10 +202,9 @@ class ExpressionLimitsTest {
 
     @Test
     void juelCannotMultiplyAVariableWithoutLimit() {
-        var text = ((ElProviderCompatible) fixture.configuration.getExpressionManager())
-                .toElProvider()
-                .createExpression("${a}".repeat(240));
-        var variables = Variables.putValue("a", "a".repeat(4_000)).asVariableContext();
+        var text = fixture.configuration.getExpressionManager().createExpression("${a}".repeat(240));
+        var variables = new ExecutionImpl();
+        variables.setVariableLocal("a", "a".repeat(4_000));
         assertThatThrownBy(() -> new TransactionRunner(fixture.configuration)
                         .run(connection -> Stream.generate(() -> text.getValue(variables))
                                 .limit(20)

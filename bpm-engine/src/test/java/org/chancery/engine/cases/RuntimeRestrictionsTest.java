@@ -3,8 +3,8 @@ package org.chancery.engine.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
 import java.util.List;
+import org.chancery.engine.EngineException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,8 @@ class RuntimeRestrictionsTest {
                 .singleResult()
                 .getId();
         for (Object value : List.of(
-                new ArrayList<>(List.of("x")),
+                List.of(new StringBuilder("x")),
+                List.of("x".repeat(4_000)),
                 new byte[3],
                 "x".repeat(4_001),
                 Variables.serializedObjectValue("rO0ABQ==")
@@ -44,7 +45,7 @@ class RuntimeRestrictionsTest {
                         .objectTypeName("java.util.ArrayList")
                         .create())) {
             assertThatThrownBy(() -> runtime.setVariable(instance, "sly", value))
-                    .isInstanceOf(ProcessEngineException.class);
+                    .isInstanceOfAny(ProcessEngineException.class, EngineException.InvalidInput.class);
         }
         runtime.setVariable(instance, "small", "x".repeat(4_000));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -387,8 +388,15 @@ class LeaderForwarderTest {
                         assertThat(decoded.details()).isEqualTo(rejection.details());
                     });
         }
-        Map<String, Object> values =
-                Map.of("verdict", "grant", "amount", 12, "share", 0.5, "holders", List.of(Map.of("a", true)));
+        Map<String, Object> values = Map.of(
+                "verdict",
+                "grant",
+                "amount",
+                12,
+                "share",
+                new BigDecimal("0.12345678901234567891"),
+                "holders",
+                List.of(Map.of("a", true)));
         ServiceCall complete =
                 ServiceCallFixture.capture(UserTaskService.class, service -> service.complete(CLERK, "t", values));
         CommandCodec.Request request =
