@@ -80,10 +80,9 @@ record JoinChecker(ReplayScope scope, ProcessNode join, FindingCollector finding
                 && scope.awaited.isEmpty();
         List<Flow> filled = filledBy(
                 scope.openInstances(join.id()).stream().map(token -> token.via).toList());
-        boolean asyncEvents = scope.model.children(scope.node).stream()
-                .anyMatch(node -> node.incoming().isEmpty() && node.asyncBefore());
+        
         if (known
-                && !asyncEvents
+                
                 && !scope.reported
                 && !filled.isEmpty()
                 && join.incoming().stream()

@@ -1,5 +1,6 @@
 package org.chancery.engine.random;
 
+import org.operaton.bpm.engine.impl.persistence.entity.TimerEntity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
@@ -115,8 +116,7 @@ final class RandomCaseDriver {
         }
         ManagementService management = engine.getManagementService();
         for (Job job : management.createJobQuery().processInstanceId(process).list()) {
-            actions.add(new Action(
-                    management
+            actions.add(new Action((job instanceof TimerEntity ? "" : "continue ") + management
                             .createJobDefinitionQuery()
                             .jobDefinitionId(job.getJobDefinitionId())
                             .singleResult()

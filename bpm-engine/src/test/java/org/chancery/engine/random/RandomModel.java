@@ -120,7 +120,7 @@ final class RandomModel {
                     case SIGNAL -> event("signal", key + "-start");
                     case TIMER -> timer("Duration", "PT1H");
                 },
-                () -> chain(work("s"), block(3), block(3), block(2), block(1)));
+                () -> chain(work("s"), block(3), block(2), block(1)));
         process(key, body);
         String facts = chance(80) ? property("publicFacts", String.join(",", publicFacts)) : "";
         files.put(key + ".bpmn", """
@@ -190,7 +190,7 @@ final class RandomModel {
                             boolean continues = chance(50, Feature.NON_INTERRUPTING);
                             node(
                                     "subProcess",
-                                    " triggeredByEvent='true'",
+                                    " triggeredByEvent='true'" + async(),
                                     scope(" isInterrupting='" + !continues + "'", trigger(continues), inner));
                             return chain(work("s"), inner.get());
                         },
@@ -198,7 +198,7 @@ final class RandomModel {
             case BOUNDARY -> {
                 boolean continues = chance(50, Feature.NON_INTERRUPTING);
                 yield boundary(
-                        chance(50) ? subprocess(inner, "") : branch(() -> work("s")),
+                        branch(() -> switch (random.nextInt(4)) { case 0 -> subprocess(inner, ""); case 1 -> call(inner); case 2 -> instances("", "<loopCardinality>2</loopCardinality>", inner); default -> work("s"); }),
                         trigger(continues),
                         continues,
                         inner.get());
@@ -278,7 +278,7 @@ final class RandomModel {
         xml = new StringBuilder("\n");
         associations = new StringBuilder();
         chain(
-                node(id("opt"), "startEvent", startAttributes, startEvent),
+                node(id("opt"), "startEvent", startAttributes + async(), startEvent),
                 branch(content),
                 node("endEvent", async(), ""));
         String body = xml.append(associations).toString();
@@ -295,7 +295,7 @@ final class RandomModel {
         String loop = "<multiInstanceLoopCharacteristics isSequential='%s'%s>%s%s</multiInstanceLoopCharacteristics>"
                 .formatted(
                         chance(50, Feature.SEQUENTIAL),
-                        attributes,
+                        attributes + async(),
                         count,
                         chance(30, Feature.COMPLETION_CONDITION)
                                 ? "<completionCondition>${nrOfCompletedInstances == 1}</completionCondition>"
@@ -372,7 +372,7 @@ final class RandomModel {
                 node(
                         id("opt"),
                         "boundaryEvent",
-                        " attachedToRef='%s' cancelActivity='%s'".formatted(host.entry(), !continues),
+                        " attachedToRef='%s' cancelActivity='%s'".formatted(host.entry(), !continues) + (event.startsWith("<cancel") ? "" : async()),
                         event),
                 handler);
         if (continues) {
@@ -606,7 +606,7 @@ final class RandomModel {
     }
 
     private Block node(String id, String tag, String attributes, String content) {
-        String name = chance(3, Feature.LONG_NAME) ? " name='" + "名".repeat(chance(97) ? 255 : 300) + "'" : "";
+        String name = chance(3, Feature.LONG_NAME) ? " name='" + "名".repeat(chance(99) ? 255 : 300) + "'" : "";
         xml.append("<%1$s id='%2$s'%3$s>%4$s</%1$s>%n".formatted(tag, id, attributes + name, content));
         return new Block(id);
     }

@@ -1,0 +1,24 @@
+package org.chancery.engine.flow;
+
+import java.util.ArrayList;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.runtime.CorrelationSet;
+import org.operaton.bpm.engine.impl.runtime.CorrelationHandlerResult;
+import java.util.Iterator;
+import org.operaton.bpm.engine.impl.runtime.DefaultCorrelationHandler;
+import java.util.List;
+/** Delivers a message to all receivers, except those that an earlier receiver's steps have cancelled. */
+final class BroadcastCorrelationHandler extends DefaultCorrelationHandler {
+
+    /** Operaton delivers while it iterates, so the list's iterator tests each receiver when its turn comes. */
+    @Override
+    public List<CorrelationHandlerResult> correlateMessages(CommandContext context, String name, CorrelationSet keys) {
+        return new ArrayList<>(super.correlateMessages(context, name, keys)) {
+            @Override
+            public Iterator<CorrelationHandlerResult> iterator() {
+                return stream().filter(result -> result.getExecutionEntity() == null || result.getExecutionEntity().getEventSubscriptions().stream()
+                    .anyMatch(waiting -> name == null || name.equals(waiting.getEventName()))).iterator();
+            }
+        };
+    }
+}
