@@ -80,9 +80,8 @@ record JoinChecker(ReplayScope scope, ProcessNode join, FindingCollector finding
                 && scope.awaited.isEmpty();
         List<Flow> filled = filledBy(
                 scope.openInstances(join.id()).stream().map(token -> token.via).toList());
-        
+
         if (known
-                
                 && !scope.reported
                 && !filled.isEmpty()
                 && join.incoming().stream()

@@ -175,7 +175,9 @@ public final class ProcessModelParser {
                 compensates,
                 child(element, "multiInstanceLoopCharacteristics").map(ProcessModelParser::parseMultiInstance),
                 isSet(element, "asyncBefore") || isSet(element, "async"),
-                isSet(element, "asyncAfter") || attribute(element, "cancelActivity").equals("false") && (isSet(element, "asyncBefore") || isSet(element, "async")),
+                isSet(element, "asyncAfter")
+                        || attribute(element, "cancelActivity").equals("false")
+                                && (isSet(element, "asyncBefore") || isSet(element, "async")),
                 kind == Kind.USER || kind == Kind.TASK ? parseAssignment(element) : ProcessNode.Assignment.NONE,
                 kind == Kind.RULE ? parseDecisionCall(element) : ProcessNode.DecisionCall.NONE,
                 attribute(element, "calledElement"),

@@ -1,12 +1,13 @@
 package org.chancery.engine.flow;
 
 import java.util.ArrayList;
-import org.operaton.bpm.engine.impl.interceptor.CommandContext;
-import org.operaton.bpm.engine.impl.runtime.CorrelationSet;
-import org.operaton.bpm.engine.impl.runtime.CorrelationHandlerResult;
 import java.util.Iterator;
-import org.operaton.bpm.engine.impl.runtime.DefaultCorrelationHandler;
 import java.util.List;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.runtime.CorrelationHandlerResult;
+import org.operaton.bpm.engine.impl.runtime.CorrelationSet;
+import org.operaton.bpm.engine.impl.runtime.DefaultCorrelationHandler;
+
 /** Delivers a message to all receivers, except those that an earlier receiver's steps have cancelled. */
 final class BroadcastCorrelationHandler extends DefaultCorrelationHandler {
 
@@ -16,8 +17,11 @@ final class BroadcastCorrelationHandler extends DefaultCorrelationHandler {
         return new ArrayList<>(super.correlateMessages(context, name, keys)) {
             @Override
             public Iterator<CorrelationHandlerResult> iterator() {
-                return stream().filter(result -> result.getExecutionEntity() == null || result.getExecutionEntity().getEventSubscriptions().stream()
-                    .anyMatch(waiting -> name == null || name.equals(waiting.getEventName()))).iterator();
+                return stream()
+                        .filter(result -> result.getExecutionEntity() == null
+                                || result.getExecutionEntity().getEventSubscriptions().stream()
+                                        .anyMatch(waiting -> name == null || name.equals(waiting.getEventName())))
+                        .iterator();
             }
         };
     }

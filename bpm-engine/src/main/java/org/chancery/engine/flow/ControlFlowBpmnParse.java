@@ -1,9 +1,9 @@
 package org.chancery.engine.flow;
 
-import java.util.HashSet;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,8 +28,8 @@ final class ControlFlowBpmnParse extends SharedSchemaBpmnParse {
             Set.of(BpmnParser.CAMUNDA_BPMN_EXTENSIONS_NS, BpmnParser.OPERATON_BPMN_EXTENSIONS_NS);
 
     private final boolean startTimers;
-/** The start events that take over the asynchronous continuation of their event subprocess. */
-private final Set<Element> asyncStarts = new HashSet<>();
+    /** The start events that take over the asynchronous continuation of their event subprocess. */
+    private final Set<Element> asyncStarts = new HashSet<>();
 
     ControlFlowBpmnParse(BpmnParser parser, boolean startTimers) {
         super(parser);
@@ -57,17 +57,25 @@ private final Set<Element> asyncStarts = new HashSet<>();
     }
 
     /** A non-interrupting event pauses after it occurs, not before, or no record would show its new token. */
-@Override
-protected boolean isAsyncBefore(Element element) {
-if (!super.isAsyncBefore(element)) { return asyncStarts.contains(element); }
-List<Element> starts = element.elements("startEvent").stream().filter(start -> "false".equals(start.attribute("isInterrupting"))).toList();
-asyncStarts.addAll(starts);
-return starts.isEmpty() && !"false".equals(element.attribute("cancelActivity")); }
+    @Override
+    protected boolean isAsyncBefore(Element element) {
+        if (!super.isAsyncBefore(element)) {
+            return asyncStarts.contains(element);
+        }
+        List<Element> starts = element.elements("startEvent").stream()
+                .filter(start -> "false".equals(start.attribute("isInterrupting")))
+                .toList();
+        asyncStarts.addAll(starts);
+        return starts.isEmpty() && !"false".equals(element.attribute("cancelActivity"));
+    }
 
-@Override
-protected boolean isAsyncAfter(Element element) { return super.isAsyncAfter(element) || super.isAsyncBefore(element) && "false".equals(element.attribute("cancelActivity")); }
+    @Override
+    protected boolean isAsyncAfter(Element element) {
+        return super.isAsyncAfter(element)
+                || super.isAsyncBefore(element) && "false".equals(element.attribute("cancelActivity"));
+    }
 
-@Override
+    @Override
     protected TimerDeclarationImpl parseTimer(Element definition, ActivityImpl activity, String handler) {
         TimerDeclarationImpl parsed = super.parseTimer(definition, activity, handler);
         String kind = Stream.of("timeDate", "timeCycle")

@@ -32,7 +32,8 @@ public class ControlFlowPlugin extends AbstractProcessEnginePlugin {
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
         engine.setBpmnParseFactory(parser -> new ControlFlowBpmnParse(parser, startTimers));
-        engine.setCorrelationHandler(new BroadcastCorrelationHandler());engine.setCustomPostCommandInterceptorsTxRequired(List.of(new JoinInterceptor()));
+        engine.setCorrelationHandler(new BroadcastCorrelationHandler());
+        engine.setCustomPostCommandInterceptorsTxRequired(List.of(new JoinInterceptor()));
         engine.setCustomPostCommandInterceptorsTxRequiresNew(List.of(new JoinInterceptor()));
     }
 

@@ -167,17 +167,18 @@ class ControlFlowTest {
     }
 
     @Test
-void messageToAllSkipsReceiversThatItHasCancelled() throws Exception {
-Map<String, String> files = sample(9, "calls-msg", "child-msg");
-files.compute("child-msg.bpmn", (name, bpmn) -> bpmn.replace("messageRef=\"m\"/>", """
+    void messageToAllSkipsReceiversThatItHasCancelled() throws Exception {
+        Map<String, String> files = sample(9, "calls-msg", "child-msg");
+        files.compute("child-msg.bpmn", (name, bpmn) -> bpmn.replace("messageRef=\"m\"/>", """
     messageRef="m"><multiInstanceLoopCharacteristics><loopCardinality>3</loopCardinality>
     <completionCondition>${true}</completionCondition></multiInstanceLoopCharacteristics></receiveTask>"""));
-office.deploy(files);
-String number = office.start("calls-msg", Map.of());
-post("/message", "{\"messageName\":\"it-answer\",\"all\":true}");
-finish(number); }
+        office.deploy(files);
+        String number = office.start("calls-msg", Map.of());
+        post("/message", "{\"messageName\":\"it-answer\",\"all\":true}");
+        finish(number);
+    }
 
-@Test
+    @Test
     void signalOpensCasesAndReachesThoseWhoWait() throws Exception {
         String waiting = start(10, "hears");
         deploy(10, "by-signal");

@@ -1,6 +1,5 @@
 package org.chancery.engine.random;
 
-import org.operaton.bpm.engine.impl.persistence.entity.TimerEntity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
+import org.operaton.bpm.engine.impl.persistence.entity.TimerEntity;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.runtime.Job;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
@@ -116,11 +116,13 @@ final class RandomCaseDriver {
         }
         ManagementService management = engine.getManagementService();
         for (Job job : management.createJobQuery().processInstanceId(process).list()) {
-            actions.add(new Action((job instanceof TimerEntity ? "" : "continue ") + management
-                            .createJobDefinitionQuery()
-                            .jobDefinitionId(job.getJobDefinitionId())
-                            .singleResult()
-                            .getActivityId(),
+            actions.add(new Action(
+                    (job instanceof TimerEntity ? "" : "continue ")
+                            + management
+                                    .createJobDefinitionQuery()
+                                    .jobDefinitionId(job.getJobDefinitionId())
+                                    .singleResult()
+                                    .getActivityId(),
                     () -> execute(job)));
         }
         return actions;

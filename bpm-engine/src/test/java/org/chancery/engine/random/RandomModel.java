@@ -198,7 +198,12 @@ final class RandomModel {
             case BOUNDARY -> {
                 boolean continues = chance(50, Feature.NON_INTERRUPTING);
                 yield boundary(
-                        branch(() -> switch (random.nextInt(4)) { case 0 -> subprocess(inner, ""); case 1 -> call(inner); case 2 -> instances("", "<loopCardinality>2</loopCardinality>", inner); default -> work("s"); }),
+                        branch(() -> switch (random.nextInt(4)) {
+                            case 0 -> subprocess(inner, "");
+                            case 1 -> call(inner);
+                            case 2 -> instances("", "<loopCardinality>2</loopCardinality>", inner);
+                            default -> work("s");
+                        }),
                         trigger(continues),
                         continues,
                         inner.get());
@@ -372,7 +377,8 @@ final class RandomModel {
                 node(
                         id("opt"),
                         "boundaryEvent",
-                        " attachedToRef='%s' cancelActivity='%s'".formatted(host.entry(), !continues) + (event.startsWith("<cancel") ? "" : async()),
+                        " attachedToRef='%s' cancelActivity='%s'".formatted(host.entry(), !continues)
+                                + (event.startsWith("<cancel") ? "" : async()),
                         event),
                 handler);
         if (continues) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EachDatabase
 class RandomModelsTest {
     private static final int COUNT = Integer.getInteger("chancery.random-models", 15);
-    private static final long FIRST = Long.getLong("chancery.random-models.first", 1);
+    private static final long FIRST = Long.getLong("chancery.random-models.first", 3);
     private static final int MODELS_PER_NODE = 100;
 
     private final Set<Enum<?>> used = new HashSet<>();
