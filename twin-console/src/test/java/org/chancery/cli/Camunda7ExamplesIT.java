@@ -89,9 +89,10 @@ class Camunda7ExamplesIT {
         awaitCertificate(start("payment-retrieval", Map.of("amount", 555, "item", "item-abc")));
         awaitCertificate(start("payment-retrieval", Map.of("amount", 1200, "item", "item-xyz")));
         awaitCertificate(start("payment-retrieval", Map.of("amount", 1300, "item", "item-abc")));
-        // the quickstart's Java worker casts the amount to Integer
+
         assertThat(RECEIVED)
-                .containsExactly(Map.of("amount", 555, "item", "item-abc"), Map.of("amount", 1200, "item", "item-xyz"));
+                .containsExactly(
+                        Map.of("amount", 555L, "item", "item-abc"), Map.of("amount", 1200L, "item", "item-xyz"));
     }
 
     @Test

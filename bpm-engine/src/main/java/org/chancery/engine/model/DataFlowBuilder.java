@@ -174,10 +174,11 @@ final class DataFlowBuilder {
         Optional<Element> loop =
                 node.children("multiInstanceLoopCharacteristics").findFirst();
         Point point = graph.add(Kind.STEP, entry);
-        VariableScopeModel local = loop.isPresent() ? addLoop(loop.get(), outer, entry, point) : outer;
-        for (Element input : parameters(element, "inputParameter")) {
-            VariableScopeModel source = local;
-            local = local.withLocals(List.of(input.getAttribute("name")));
+        VariableScopeModel source = loop.isPresent() ? addLoop(loop.get(), outer, entry, point) : outer;
+        List<Element> inputs = parameters(element, "inputParameter");
+        VariableScopeModel local = source.withLocals(
+                inputs.stream().map(input -> input.getAttribute("name")).toList());
+        for (Element input : inputs) { // inputs do not see each other
             point = mapParameter(point, input, source, local);
         }
         Point ready = point;

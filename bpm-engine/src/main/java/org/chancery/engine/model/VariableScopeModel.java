@@ -39,7 +39,7 @@ record VariableScopeModel(
         Object scope = new Object();
         Map<String, Variable> all = new HashMap<>(locals);
         names.forEach(name -> all.put(name, new Variable(scope, name)));
-        graph.budget().spend(all.size() / 10);
+        graph.budget().spend(all.size());
         return new VariableScopeModel(graph, process, all, personalFields, publicFacts);
     }
 

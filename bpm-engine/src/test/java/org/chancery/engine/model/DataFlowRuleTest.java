@@ -88,6 +88,11 @@ class DataFlowRuleTest {
 
     static Stream<Mistake> mistakes() {
         return Stream.of(
+                new Mistake(
+                        "data.never-set",
+                        set("«z¦x»", "${1}"),
+                        set("x", "${1}</camunda:outputParameter><camunda:outputParameter name='y'>${x}")
+                                .replace("output", "input")),
                 new Mistake("data.never-set", set("y", "${«m¦n» + 1}")),
                 new Mistake("data.never-set", set("y", feel("for i in [{a: 1}][a > 0] return i.a + «m¦n»"))),
                 new Mistake("data.never-set", set("«z¦x»", "${1}"), DECIDE),
