@@ -63,7 +63,7 @@ public final class ProcessModelParser {
 
     /** @throws org.operaton.bpm.model.xml.ModelException if the file is not valid BPMN */
     public static DomElement parseRoot(byte[] bpmn) {
-        DomElement root = Bpmn.readModelFromStream(SchemaLocationGuard.BPMN.check(bpmn))
+        DomElement root = Bpmn.readModelFromStream(SchemaLocationGuard.check(bpmn))
                 .getDocument()
                 .getRootElement();
         ModelDom.removeForeignExtensions(root);

@@ -9,23 +9,19 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.operaton.bpm.model.xml.ModelParseException;
 
-/** Refuses a model that names an XML schema, because the model API would fetch it from any URL or file. */
-public enum SchemaLocationGuard {
-    BPMN("http://www.omg.org/spec/BPMN/20100524/MODEL"),
-    DMN("https://www.omg.org/spec/DMN/20191111/MODEL/");
+/** Refuses a BPMN model that names an XML schema, because the model API would fetch it from any URL or file. */
+public final class SchemaLocationGuard {
 
     /** Many editors name a schema for this namespace. That is harmless, since the model API uses its own copy. */
-    private final String bundledNamespace;
+    private static final String BUNDLED_NAMESPACE = "http://www.omg.org/spec/BPMN/20100524/MODEL";
 
-    SchemaLocationGuard(String bundledNamespace) {
-        this.bundledNamespace = bundledNamespace;
-    }
+    private SchemaLocationGuard() {}
 
     /**
      * @return the content, for the model API to read
      * @throws ModelParseException if it is malformed or names another schema
      */
-    public InputStream check(byte[] content) {
+    public static InputStream check(byte[] content) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         try {
@@ -41,9 +37,9 @@ public enum SchemaLocationGuard {
         }
     }
 
-    private boolean namesSchema(XMLStreamReader element) {
+    private static boolean namesSchema(XMLStreamReader element) {
         String pairs = element.getAttributeValue(XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI, "schemaLocation");
-        return pairs != null && !pairs.strip().matches(Pattern.quote(bundledNamespace) + "\\s+\\S+")
+        return pairs != null && !pairs.strip().matches(Pattern.quote(BUNDLED_NAMESPACE) + "\\s+\\S+")
                 || element.getAttributeValue(XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI, "noNamespaceSchemaLocation")
                         != null;
     }

@@ -128,13 +128,16 @@ final class BoundedFeelGrammar extends FEEL_1_1Parser {
 
     private static Lexer lexer(String text) {
         return new FEEL_1_1Lexer(CharStreams.fromString(text)) {
+            private int previous;
             private int open;
             private int tokens;
 
             @Override
             public Token emit() {
                 // The grammar would read ==, =>, =< and <> as a comparison with a range.
-                FeelValues.requireType(!(getType() == EQUAL || getType() == LT) || "=<>".indexOf(_input.LA(1)) < 0);
+                FeelValues.requireType(!(getType() == EQUAL || getType() == LT && previous != FUNCTION)
+                        || "=<>".indexOf(_input.LA(1)) < 0);
+                previous = getType();
                 open = switch (getType()) {
                     case LPAREN, LBRACK, LBRACE -> open + 1;
                     case RPAREN, RBRACK, RBRACE -> Math.max(0, open - 1);

@@ -26,6 +26,8 @@ import org.w3c.dom.Element;
  */
 public record DmnModel(Map<String, DmnDecision> decisions) {
 
+    public static final int MAX_DECISIONS = 1_200;
+
     private static final int MAX_REQUIREMENTS = 100;
     private static final int MAX_LOOKUPS = 200_000;
     private static final int MAX_TAG_LENGTH = 64;
@@ -93,6 +95,7 @@ public record DmnModel(Map<String, DmnDecision> decisions) {
             Map<String, DmnDecision> decisions = new LinkedHashMap<>();
             for (Element element : elements.values()) {
                 if (element.getLocalName().equals("decision")) {
+                    EvaluationBudget.require(decisions.size() < MAX_DECISIONS);
                     decisions.put(DmnDom.key(element), parseDecision(element, decisions));
                 }
             }

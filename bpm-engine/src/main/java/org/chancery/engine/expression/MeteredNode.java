@@ -167,6 +167,12 @@ final class MeteredNode extends BaseNode {
             return left + time; // Camunda's date fields are strings, so its models append the time like this
         }
         FeelValues.requireType(left instanceof String == right instanceof String);
+        if (operator == InfixOperator.DIV
+                && left instanceof BigDecimal
+                && right instanceof BigDecimal divisor
+                && divisor.signum() == 0) {
+            return null; // DMN 1.5 §10.3.2.3.1
+        }
         if (operator == InfixOperator.POW && left instanceof BigDecimal base && right instanceof BigDecimal exponent) {
             double size = Math.abs(exponent.doubleValue());
             EvaluationBudget.require(size < Integer.MAX_VALUE

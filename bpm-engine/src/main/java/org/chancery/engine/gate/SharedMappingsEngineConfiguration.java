@@ -8,6 +8,7 @@ import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSessionFactory;
 import org.apache.ibatis.transaction.Transaction;
+import org.chancery.engine.expression.DmnModel;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
@@ -32,6 +33,7 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
     public SharedMappingsEngineConfiguration() {
         scriptingEnvironment = new FeelScriptingEnvironment();
         dmnEngine = new DmnEngineAdapter();
+        cacheCapacity = DmnModel.MAX_DECISIONS; // a file is loaded as a whole
         bpmnParseFactory = SharedSchemaBpmnParse::new;
         CaseValueSerializer.install(this);
         skipOutputMappingOnCanceledActivities = true; // their results do not exist

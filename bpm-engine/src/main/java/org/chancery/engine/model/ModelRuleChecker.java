@@ -109,7 +109,9 @@ public final class ModelRuleChecker {
     private static void readModel(String name, byte[] content, List<ModelFile> into, List<Finding> findings) {
         try {
             ModelFile file = ModelFile.read(name, content);
-            (name.endsWith(".dmn") ? SchemaLocationGuard.DMN : SchemaLocationGuard.BPMN).check(content);
+            if (name.endsWith(".bpmn")) {
+                SchemaLocationGuard.check(content);
+            }
             into.add(file);
         } catch (ModelParseException e) {
             findings.add(new Finding(name, "", "model.schema-location", Map.of()));

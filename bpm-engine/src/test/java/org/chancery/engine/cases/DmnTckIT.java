@@ -24,6 +24,8 @@ import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.ProcessEngineException;
+import org.operaton.bpm.engine.RepositoryService;
+import org.operaton.bpm.engine.repository.DecisionDefinition;
 import org.w3c.dom.Element;
 
 /**
@@ -47,6 +49,7 @@ class DmnTckIT {
         DIFFERENT
     }
 
+    private final Map<String, String> definitionIds = new HashMap<>();
     private final List<String> report = new ArrayList<>();
 
     @Test
@@ -100,12 +103,23 @@ class DmnTckIT {
         Map<String, Element> decisions = new HashMap<>();
         DmnDom.children(DmnDom.parse(model), "decision")
                 .forEach(decision -> decisions.put(decision.getAttribute("name"), decision));
-        return cases.stream()
+        RepositoryService repository = fixture.engine.getRepositoryService();
+        List<DecisionDefinition> deployed = repository
+                .createDecisionDefinitionQuery()
+                .decisionDefinitionResourceName(name)
+                .list();
+        deployed.forEach(definition -> definitionIds.put(definition.getKey(), definition.getId()));
+        List<Verdict> verdicts = cases.stream()
                 .map(test -> DmnDom.children(test, "resultNode").stream()
                         .map(result -> run(fixture, name, test, result, decisions.get(result.getAttribute("name"))))
                         .max(Comparator.naturalOrder())
                         .orElseThrow())
                 .toList();
+        // Operaton's queries slow down with thousands of decisions.
+        deployed.stream()
+                .findFirst()
+                .ifPresent(definition -> repository.deleteDeployment(definition.getDeploymentId()));
+        return verdicts;
     }
 
     private Verdict run(UngatedEngineFixture fixture, String file, Element test, Element result, Element decision) {
@@ -122,7 +136,7 @@ class DmnTckIT {
                     decision,
                     fixture.engine
                             .getDecisionService()
-                            .evaluateDecisionByKey(DmnDom.key(decision))
+                            .evaluateDecisionById(definitionIds.get(DmnDom.key(decision)))
                             .variables(entries(test, "inputNode"))
                             .evaluate()
                             .getResultList());

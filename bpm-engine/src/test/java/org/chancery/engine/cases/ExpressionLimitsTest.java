@@ -23,7 +23,6 @@ import org.chancery.engine.conformance.EvaluationFacts;
 import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.ModelExpression;
 import org.chancery.engine.conformance.ProcessModelParser;
-import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.expression.FeelExpression;
 import org.chancery.engine.gate.CommandBudget;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -299,9 +298,8 @@ class ExpressionLimitsTest {
         try {
             deploy("costly.bpmn", usual);
             ProcessModelParser.parseRoot(usual.getBytes(StandardCharsets.UTF_8));
-            DmnModel.parse(dmn.getBytes(StandardCharsets.UTF_8));
+            deploy("echo.dmn", dmn);
             List<Throwable> refusals = Arrays.asList(
-                    catchThrowable(() -> deploy("echo.dmn", dmn)),
                     catchThrowable(() -> deploy("costly.bpmn", bpmn)),
                     catchThrowable(() -> ProcessModelParser.parseRoot(bpmn.getBytes(StandardCharsets.UTF_8))));
 
