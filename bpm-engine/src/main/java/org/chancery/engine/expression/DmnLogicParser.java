@@ -68,7 +68,8 @@ final class DmnLogicParser {
     /** Camunda's input data has only a label, which counts as a name unless it could be read as an expression. */
     private static void collectNames(Element element, Set<String> names) {
         String name = BoundedFeelGrammar.normalize(element.getAttribute("name"));
-        if (DECLARATIONS.contains(element.getLocalName())
+        boolean hidesPath = name.contains(".") && !element.getLocalName().equals("variable");
+        if (DECLARATIONS.contains(element.getLocalName()) && !hidesPath
                 || element.getLocalName().equals("inputData") && name.matches("(?!.* (and|or|in) )[\\p{L}\\d ]+")) {
             names.add(name);
         }

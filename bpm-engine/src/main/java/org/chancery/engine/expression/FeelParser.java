@@ -214,14 +214,6 @@ public final class FeelParser {
             };
         }
 
-        /** A declared name may contain dots. */
-        @Override
-        public BaseNode visitPrimaryName(FEEL_1_1Parser.PrimaryNameContext name) {
-            return names.contains(ParserHelper.getOriginalText(name))
-                    ? new NameRefNode(name, BuiltInType.UNKNOWN)
-                    : super.visitPrimaryName(name);
-        }
-
         @Override
         public TypeNode visitQnType(FEEL_1_1Parser.QnTypeContext name) {
             Type declared = types.apply(ParserHelper.getOriginalText(name));

@@ -120,6 +120,11 @@ final class FeelScope extends SilentWrappingEvaluationContextImpl {
     }
 
     @Override
+    public boolean isDefined(String localName) {
+        return findOwner(localName) != null;
+    }
+
+    @Override
     public void setValue(String name, Object value) {
         budget.spend(EvaluationBudget.ITEM_UNITS);
         frame.values.put(name, value);

@@ -66,6 +66,7 @@ final class MeteredNode extends BaseNode {
     private Object compute(FeelScope scope) {
         return switch (node) {
             case NameRefNode name -> scope.read(name.getText());
+            case QualifiedNameNode dotted when scope.isDefined(getText()) -> scope.read(getText());
             case QualifiedNameNode path ->
                 follow(
                         new MeteredNode(path.getParts().getFirst()).evaluate(scope),

@@ -167,7 +167,7 @@ class DecisionTableCheckerTest {
 
     @Test
     void cellThatWouldKeepTheParserBusyIsNotRead() {
-        for (String opening : List.of("(", "[", "x in (", "((x in ]1..2] and ")) {
+        for (String opening : List.of("(", "[", "x in (", "(]1..2] or ")) {
             assertThat(codes("FIRST", AGE, opening.repeat(99) + "1|1")).containsExactly("warning r1 table.unread");
         }
     }

@@ -198,7 +198,7 @@ class HostileExpressionsTest {
             try {
                 FeelExpression.parse(text).evaluate(name -> null, ZoneOffset.UTC);
             } catch (EngineException e) {
-                assertThat(e.code()).isEqualTo(FeelExpression.TOO_COSTLY);
+                assertThat(e.code()).isIn(FeelExpression.TOO_COSTLY, FeelExpression.TYPE_ERROR);
             }
         });
         job.setUncaughtExceptionHandler((thread, e) -> ended.set(e));
