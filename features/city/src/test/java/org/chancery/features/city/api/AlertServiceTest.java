@@ -1,5 +1,6 @@
 package org.chancery.features.city.api;
 
+import java.math.BigDecimal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -207,7 +208,7 @@ class AlertServiceTest {
                 .singleElement()
                 .satisfies(job -> assertThat(job.variables())
                         .containsAllEntriesOf(
-                                Map.of("alert", first, "evidence", EVIDENCE, "value", 61.5, "reason", REASON)));
+                                Map.of("alert", first, "evidence", EVIDENCE, "value", new BigDecimal("61.5"), "reason", REASON)));
         jobs.forEach(job -> cityCases.complete(job, Map.of()));
 
         String third = alerts.raise(TWIN, breach("urn:again", 2));

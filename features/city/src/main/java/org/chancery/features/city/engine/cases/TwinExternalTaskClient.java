@@ -151,14 +151,7 @@ record TwinExternalTaskClient(
 
     /** Converts values to engine types and drops reserved variables such as the applicant and case number. */
     static Map<String, Object> toVariables(Map<String, Object> values) {
-        Map<String, Object> variables = new HashMap<>();
-        values.forEach((name, value) -> variables.put(
-                name,
-                switch (value) {
-                    case BigDecimal number -> number.doubleValue();
-                    case Instant instant -> Date.from(instant);
-                    case null, default -> value;
-                }));
+        Map<String, Object> variables = new HashMap<>(values);
         variables.keySet().removeAll(FormSchema.RESERVED);
         return variables;
     }
