@@ -182,6 +182,8 @@ class MaliciousLeaderIT {
         assertThat(certification.status().signatures()).hasSize(2);
         Page page = openCase("founder", "zh-CN", number);
         page.locator("[data-seal=CERTIFIED]").waitFor();
+        page.locator(".premises summary").press("Enter");
+        assertThat(page.locator(".premises").innerText()).contains("由自动环节");
         screens.check(page, "seal-sealed", "zh-CN");
         Download download =
                 page.waitForDownload(() -> page.locator(".seal a[download]").click());
@@ -400,6 +402,7 @@ class MaliciousLeaderIT {
         Page second = openCase("admin", "en", number);
         second.locator(".finding .primary").click();
         second.locator("[data-seal=CERTIFIED]").waitFor();
+        second.locator(".premises summary").click();
         screens.check(second, "seal-recorded", "en");
         assertThat(await(number, State.CERTIFIED).findings())
                 .allSatisfy(remark -> assertThat(remark.recorded()).isPresent());

@@ -1,12 +1,9 @@
 package org.chancery.features.city.engine.cases;
 
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +146,7 @@ record TwinExternalTaskClient(
         });
     }
 
-    /** Converts values to engine types and drops reserved variables such as the applicant and case number. */
+    /** Drops reserved variables such as the applicant and case number. */
     static Map<String, Object> toVariables(Map<String, Object> values) {
         Map<String, Object> variables = new HashMap<>(values);
         variables.keySet().removeAll(FormSchema.RESERVED);
