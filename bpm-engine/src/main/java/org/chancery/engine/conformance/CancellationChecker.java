@@ -38,7 +38,7 @@ final class CancellationChecker {
         }
         Optional<ReplayedActivity> activity =
                 state.activity(step.instance()).or(() -> Optional.ofNullable(recordState.removed.get(step.instance())));
-        if (activity.isEmpty() && step.instance().isEmpty() && wasWaitingToken(step)) {
+        if (activity.isEmpty() && step.instance().isEmpty() && (wasWaitingToken(step) || tryCancelPausedToken(step))) {
             return;
         }
         if (activity.isEmpty() && step.instance().isEmpty()) {
@@ -58,6 +58,37 @@ final class CancellationChecker {
         return recordState.interventions.stream()
                 .anyMatch(intervention -> intervention instanceof ReplayedModification modification
                         && modification.consumeCancelledToken(step.node()));
+    }
+
+    /**
+     * Accepts the cancellation of a token that waits for an asynchronous continuation. It is outside its activity, so the
+     * cause must cancel the whole scope; the start event, which has no boundary events, stands in for it.
+     */
+    private boolean tryCancelPausedToken(RecordStep step) {
+        return state.scope(step.scope())
+                .filter(scope -> scope.model
+                        .node(step.node())
+                        .filter(node -> isPausedAt(scope, node))
+                        .isPresent())
+                .flatMap(scope -> scope.model.startEvent(scope.node).map(start -> {
+                    register(step, new ReplayedActivity("", start, scope, false, "", scope.since));
+                    return true;
+                }))
+                .orElse(false);
+    }
+
+    private static boolean isPausedAt(ReplayScope scope, ProcessNode node) {
+        boolean mayBeCancelledOnEntry = scope.model.children(scope.node).stream()
+                .anyMatch(event ->
+                        event.attachedTo().equals(node.id()) && event.isTriggeredBy(ProcessNode.Trigger.CONDITION));
+        return node.asyncBefore()
+                        && !mayBeCancelledOnEntry
+                        && scope.tokens.stream().anyMatch(token -> token.target == node)
+                || node.asyncAfter()
+                        && (scope.pendingExits.containsKey(node.id())
+                                || scope.endsLater && node.outgoing().isEmpty()
+                                || scope.pendingFlows.stream()
+                                        .anyMatch(pending -> pending.from().equals(node.id())));
     }
 
     private void register(RecordStep step, ReplayedActivity activity) {

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.OfficeZone;
 import org.operaton.bpm.engine.delegate.Expression;
+import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.el.StartProcessVariableScope;
 import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationImpl;
 import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationType;
@@ -57,6 +58,15 @@ final class TimerDeclaration extends TimerDeclarationImpl {
             throw new EngineException.NotPermitted(
                     "case.timer-value", Map.of("element", element, "expression", source.getExpressionText()));
         }
+    }
+
+    /** Operaton enters a completed subprocess again, on an execution that does not run, to compensate it later. */
+    @Override
+    public TimerEntity createTimerInstance(ExecutionEntity execution) {
+        var running = Context.getCoreExecutionContext();
+        boolean completed =
+                running != null && running.getExecution() != execution && !execution.isProcessInstanceExecution();
+        return completed ? null : super.createTimerInstance(execution);
     }
 
     @Override

@@ -36,7 +36,11 @@ class RandomModelsTest {
     private static final long FIRST = Long.getLong("chancery.random-models.first", 3);
     private static final int MODELS_PER_NODE = 100;
 
+    /** Seeds that once failed: a timer of a completed subprocess, and cancelled asynchronous continuations. */
+    private static final long[] REGRESSIONS = {210, 241, 268};
+
     private final Set<Enum<?>> used = new HashSet<>();
+    private int generated;
     private int deployed;
     private int forged;
 
@@ -53,7 +57,10 @@ class RandomModelsTest {
     private void runBatch(long first, Path directory) throws Exception {
         List<String> failures = new ArrayList<>();
         try (OfficeFixture office = new OfficeFixture(directory)) {
-            for (long seed = first; seed < Math.min(first + MODELS_PER_NODE, FIRST + COUNT); seed++) {
+            LongStream seeds = LongStream.range(first, Math.min(first + MODELS_PER_NODE, FIRST + COUNT));
+            LongStream extra = LongStream.of(REGRESSIONS).filter(seed -> first == FIRST && seed >= FIRST + COUNT);
+            for (long seed : LongStream.concat(seeds, extra).toArray()) {
+                generated++;
                 RandomModel model = new RandomModel(seed);
                 long from = office.ledger.head().size();
                 try {
@@ -117,8 +124,8 @@ class RandomModelsTest {
     }
 
     private void checkCoverage() {
-        System.out.printf("%d models, %d deployed, %d changed values detected%n", COUNT, deployed, forged);
-        assertThat(deployed * 100).as("deployed, in percent of %d", COUNT).isGreaterThanOrEqualTo(COUNT * 90);
+        System.out.printf("%d models, %d deployed, %d changed values detected%n", generated, deployed, forged);
+        assertThat(deployed * 100).as("deployed, in percent of %d", generated).isGreaterThanOrEqualTo(generated * 90);
         if (COUNT >= 15) { // fewer serve to repeat a failure
             assertThat(forged).isGreaterThan(COUNT / 3);
             assertThat(used)
