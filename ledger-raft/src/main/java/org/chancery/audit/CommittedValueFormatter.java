@@ -145,6 +145,7 @@ record CommittedValueFormatter(VerifierMessages messages, ZoneId zone, Map<Strin
                 list.stream()
                         .map(each -> formatJson(name, each))
                         .collect(Collectors.joining(messages.format("list.and")));
+            case Map<?, ?> members when members.isEmpty() -> messages.format("value.empty");
             case Map<?, ?> tagged
             when tagged.size() == 1
                     && TAGS.containsAll(tagged.keySet())

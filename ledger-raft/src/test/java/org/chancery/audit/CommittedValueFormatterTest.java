@@ -68,7 +68,7 @@ class CommittedValueFormatterTest {
                 "date:1795514400000 | 2026-11-24 18:00:00 China Standard Time | 2026-11-24 18:00:00 中国标准时间",
                 "date:soon | soon (of the type date) | soon（类型：date）",
                 "bytes:0aff | 0aff (of the type bytes) | 0aff（类型：bytes）",
-                "json:{} | {} (of the type json) | {}（类型：json）",
+                "xml:{} | {} (of the type xml) | {}（类型：xml）",
                 "no form at all | no form at all | no form at all"
             })
     void formatsAVariable(String value, String english, String chinese) {

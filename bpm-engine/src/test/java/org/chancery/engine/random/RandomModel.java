@@ -58,6 +58,17 @@ final class RandomModel {
         COLLECTION
     }
 
+    /** Ways of passing data. Every model ends with one of them. */
+    enum DataConstruct {
+        SUBPROCESS_MAPPING,
+        CONDITIONAL_BOUNDARY,
+        DYNAMIC_LIST,
+        TEMPLATE,
+        MAP_PARAMETER,
+        CALL_WITH_ERROR,
+        INSTANCE_INPUT
+    }
+
     enum Feature {
         ASYNC_BEFORE,
         ASYNC_AFTER,
@@ -120,7 +131,12 @@ final class RandomModel {
                     case SIGNAL -> event("signal", key + "-start");
                     case TIMER -> timer("Duration", "PT1H");
                 },
-                () -> chain(work("s"), block(3), block(2), block(1)));
+                () -> chain(
+                        work("s"),
+                        block(3),
+                        block(2),
+                        block(1),
+                        dataBlock(DataConstruct.values()[(int) (seed % DataConstruct.values().length)])));
         process(key, body);
         String facts = chance(80) ? property("publicFacts", String.join(",", publicFacts)) : "";
         files.put(key + ".bpmn", """
@@ -267,6 +283,110 @@ final class RandomModel {
                                 }));
             }
         };
+    }
+
+    private Block dataBlock(DataConstruct construct) {
+        return switch (use(construct)) {
+            case SUBPROCESS_MAPPING -> {
+                String wait = compute(RandomValueType.DURATION, false);
+                String content = scope("", "", () -> chain(work("s"), block(1)));
+                String mappings = parameter("input", wait, "duration(\"PT1H\")")
+                        + parameter("output", compute(RandomValueType.DURATION, false), wait + " * 2");
+                yield boundary(
+                        node("subProcess", async(), inputOutput(mappings) + content),
+                        timer("Duration", "${" + wait + "}"),
+                        chance(50),
+                        node("task", "", ""));
+            }
+            case CONDITIONAL_BOUNDARY -> {
+                String flag = compute(RandomValueType.BOOLEAN, false);
+                String event = "<conditionalEventDefinition camunda:variableName='" + flag + "'>"
+                        + expression("condition", flag) + "</conditionalEventDefinition>";
+                yield chain(
+                        assign(flag, "false"),
+                        boundary(
+                                subprocess(() -> chain(work("s"), assign(flag, "true"), work("s")), ""),
+                                event,
+                                chance(50),
+                                node("task", "", "")));
+            }
+            case DYNAMIC_LIST -> {
+                boolean personal = chance(50, Feature.PERSONAL);
+                String rows = define(RandomValueType.LIST, personal);
+                String task = id("u");
+                files.put(key + "-rows.form", """
+                        {"id":"%1$s-rows","components":[{"type":"dynamiclist","path":"%2$s",%3$s,"components":[
+                          {"type":"number","key":"fee",%3$s},{"type":"datetime","key":"day",%3$s}]}]}""".formatted(
+                                key, rows, "\"properties\":" + (personal ? "{}" : "{\"privacy\":\"public\"}")));
+                inputs.put(
+                        task,
+                        Map.of(
+                                rows,
+                                List.of(Map.of(
+                                        "fee",
+                                        pick(RandomValueType.NUMBER.samples),
+                                        "day",
+                                        pick(RandomValueType.DATE.samples)))));
+                yield chain(
+                        node(
+                                task,
+                                "userTask",
+                                " camunda:candidateGroups='amr' camunda:formRef='" + key
+                                        + "-rows' camunda:formRefBinding='deployment'",
+                                ""),
+                        assign(
+                                compute(RandomValueType.NUMBER, personal),
+                                "sum(for row in " + rows + " return row.fee + row.day.year)"));
+            }
+            case TEMPLATE ->
+                chain(
+                        node(
+                                "serviceTask",
+                                " camunda:delegateExpression='${issue}'" + async(),
+                                extensions((property("register", "permits")
+                                                + property("numberIn", define(RandomValueType.STRING, false)))
+                                        .replace("</camunda:properties><camunda:properties>", ""))),
+                        node(
+                                "serviceTask",
+                                " camunda:delegateExpression='${notify}'" + async(),
+                                extensions(property("status", "REFUSED"))));
+            case MAP_PARAMETER -> {
+                Variable source = pick(variables);
+                yield node("task", async(), inputOutput("""
+                        <camunda:outputParameter name='%s'><camunda:map><camunda:entry key='none'/><camunda:entry key='all'>
+                          <camunda:list><camunda:value>${%s}</camunda:value><camunda:value>text</camunda:value></camunda:list>
+                        </camunda:entry></camunda:map></camunda:outputParameter>""".formatted(
+                                compute(RandomValueType.CONTEXT, source.personal()), source.name())));
+            }
+            case CALL_WITH_ERROR -> {
+                String error = "<errorEventDefinition errorRef='no'/>";
+                process(key + "-fails", scope("", "", () -> maybeEnd(work("s"), error)));
+                yield boundary(
+                        node(
+                                "callActivity",
+                                " calledElement='" + key + "-fails'" + async(),
+                                extensions("<camunda:in variables='all'/><camunda:out variables='all'/>")),
+                        error,
+                        false,
+                        node("task", "", ""));
+            }
+            case INSTANCE_INPUT -> {
+                String list = compute(RandomValueType.LIST, false);
+                yield chain(
+                        assign(list, "[10.10, -3]"),
+                        node(
+                                "serviceTask",
+                                external(),
+                                inputOutput(parameter(
+                                                "input", compute(RandomValueType.NUMBER, false), "each * loopCounter"))
+                                        + "<multiInstanceLoopCharacteristics isSequential='%s' camunda:collection='%s' camunda:elementVariable='each'%s/>"
+                                                .formatted(chance(50), list, async())));
+            }
+        };
+    }
+
+    private static String inputOutput(String parameters) {
+        return extensions("<camunda:inputOutput>" + parameters + "</camunda:inputOutput>");
     }
 
     /** Builds a block whose variables are not available afterwards. */
@@ -547,10 +667,7 @@ final class RandomModel {
     }
 
     private Block assign(String name, String text) {
-        return node(
-                "task",
-                "",
-                extensions("<camunda:inputOutput>" + parameter("output", name, text) + "</camunda:inputOutput>"));
+        return node("task", "", inputOutput(parameter("output", name, text)));
     }
 
     private String parameter(String kind, String name, String text) {

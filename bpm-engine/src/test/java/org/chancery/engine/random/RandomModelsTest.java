@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomModelsTest {
     private static final int COUNT = Integer.getInteger("chancery.random-models", 15);
     private static final long FIRST = Long.getLong("chancery.random-models.first", 3);
-    private static final int MODELS_PER_NODE = 100;
+    private static final int MODELS_PER_NODE = 25; // deployments and scans slow down as a node fills
 
     /** Seeds that once failed: a timer of a completed subprocess, and cancelled asynchronous continuations. */
     private static final long[] REGRESSIONS = {210, 241, 268};
@@ -130,6 +130,7 @@ class RandomModelsTest {
             assertThat(forged).isGreaterThan(COUNT / 3);
             assertThat(used)
                     .contains(RandomModel.Construct.values())
+                    .contains(RandomModel.DataConstruct.values())
                     .contains(RandomModel.Feature.values())
                     .contains(RandomModel.Start.values())
                     .contains(RandomValueType.values());
