@@ -16,7 +16,9 @@ import org.operaton.bpm.engine.impl.el.FixedValue;
 import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationImpl;
 import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationType;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.operaton.bpm.engine.impl.pvm.delegate.CompositeActivityBehavior;
 import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.operaton.bpm.engine.impl.task.TaskDefinition;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 import org.operaton.bpm.engine.impl.util.xml.Element;
@@ -42,8 +44,21 @@ final class ControlFlowBpmnParse extends SharedSchemaBpmnParse {
         super.parseRootElement();
         for (ProcessDefinitionEntity process : getProcessDefinitions()) {
             JoinSession.install(process);
+            removeTrailingPauses(process);
             if (!startTimers) {
                 process.setProperty(PROPERTYNAME_START_TIMER, List.of());
+            }
+        }
+    }
+
+    /** If a subprocess is cancelled while it pauses after its end, Operaton ends the enclosing scope instead. */
+    private static void removeTrailingPauses(ScopeImpl scope) {
+        for (ActivityImpl activity : scope.getActivities()) {
+            removeTrailingPauses(activity);
+            if (activity.isAsyncAfter()
+                    && activity.getOutgoingTransitions().isEmpty()
+                    && activity.getActivityBehavior() instanceof CompositeActivityBehavior) {
+                activity.setAsyncAfter(false);
             }
         }
     }

@@ -112,7 +112,7 @@ final class CaseValueSerializer extends AbstractTypedValueSerializer<TypedValue>
             case BigDecimal number when valueType == ValueType.LONG -> Variables.longValue(number.longValue());
             case OffsetDateTime time when Math.abs(time.getYear()) > 9999 -> throw CaseValues.tooLarge();
             case OffsetDateTime time -> Variables.dateValue(Date.from(time.toInstant()));
-            default -> new AbstractTypedValue<>(value, valueType);
+            case null, default -> new AbstractTypedValue<>(value, valueType); // null once a variable is deleted
         };
     }
 

@@ -18,9 +18,11 @@ import org.operaton.bpm.engine.impl.bpmn.helper.BpmnProperties;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.core.model.CallableElementParameter;
+import org.operaton.bpm.engine.impl.core.variable.mapping.IoMapping;
 import org.operaton.bpm.engine.impl.core.variable.mapping.IoParameter;
 import org.operaton.bpm.engine.impl.core.variable.mapping.value.ConstantValueProvider;
 import org.operaton.bpm.engine.impl.core.variable.mapping.value.ParameterValueProvider;
+import org.operaton.bpm.engine.impl.core.variable.scope.AbstractVariableScope;
 import org.operaton.bpm.engine.impl.core.variable.scope.VariableScopeLocalAdapter;
 import org.operaton.bpm.engine.impl.el.ElValueProvider;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
@@ -49,6 +51,9 @@ final class ExpressionParseListener implements BpmnParseListener {
 
             activity.getIoMapping().getInputParameters().forEach(parameter -> adapt(parameter, "input"));
             activity.getIoMapping().getOutputParameters().forEach(parameter -> adapt(parameter, "output"));
+            if (activity.isSubProcessScope() && !activity.isCompensationHandler()) {
+                activity.setIoMapping(new SubprocessMapping(activity.getIoMapping()));
+            }
         }
         activity.getProperties()
                 .get(BpmnProperties.OPERATON_ERROR_EVENT_DEFINITION)
@@ -171,6 +176,38 @@ final class ExpressionParseListener implements BpmnParseListener {
 
     private static EngineException wrongType(String text) {
         return new EngineException.NotPermitted("value.wrong-type", Map.of("expression", text));
+    }
+
+    /** Operaton enters and leaves a completed subprocess again to compensate it, and would repeat its mappings. */
+    private static final class SubprocessMapping extends IoMapping {
+
+        SubprocessMapping(IoMapping original) {
+            inputParameters = original.getInputParameters();
+            outputParameters = original.getOutputParameters();
+        }
+
+        @Override
+        public void executeInputParameters(AbstractVariableScope scope) {
+            if (isRunning(scope) && !isCompensating((ExecutionEntity) scope)) {
+                super.executeInputParameters(scope);
+            }
+        }
+
+        @Override
+        public void executeOutputParameters(AbstractVariableScope scope) {
+            if (!isCompensating((ExecutionEntity) scope)) {
+                super.executeOutputParameters(scope);
+            }
+        }
+
+        private static boolean isRunning(AbstractVariableScope scope) {
+            return Context.getCoreExecutionContext().getExecution() == scope;
+        }
+
+        /** Only a compensating execution is both concurrent and a scope. */
+        private static boolean isCompensating(ExecutionEntity execution) {
+            return execution.isEventScope() || execution.isConcurrent();
+        }
     }
 
     /** A condition that may read personal data. Null counts as false, as it does in FEEL's {@code if}. */

@@ -3,7 +3,6 @@ package org.chancery.engine.model;
 import java.lang.reflect.Method;
 import java.time.ZoneOffset;
 import java.util.Map;
-import java.util.Optional;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.expression.JuelTemplate;
 import org.chancery.engine.gate.CommandBudget;
@@ -33,15 +32,16 @@ public record RestrictedExpressionEvaluator(Map<Object, Object> handlers) implem
             throw new ProcessEngineException("Expression '" + text + "' is rejected at '" + e.getMessage()
                     + "': only variables, literals and operators are allowed");
         }
-        Optional<Object> handler = template.variableNames().stream()
-                .filter(handlers::containsKey)
-                .map(handlers::get)
-                .findFirst();
+
         return new ReadOnlyExpression(
                 text,
                 template.isLiteral(),
-                variables -> handler.orElseGet(
-                        () -> ExpressionScope.evaluate(variables, text, scope -> evaluate(text, template, scope))));
+                variables -> template.variableNames().stream()
+                        .filter(handlers::containsKey)
+                        .map(handlers::get)
+                        .findFirst()
+                        .orElseGet(() ->
+                                ExpressionScope.evaluate(variables, text, scope -> evaluate(text, template, scope))));
     }
 
     private static Object evaluate(String text, JuelTemplate template, ExpressionScope scope) {

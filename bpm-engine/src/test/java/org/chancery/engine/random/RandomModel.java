@@ -289,14 +289,17 @@ final class RandomModel {
         return switch (use(construct)) {
             case SUBPROCESS_MAPPING -> {
                 String wait = compute(RandomValueType.DURATION, false);
-                String content = scope("", "", () -> chain(work("s"), block(1)));
+                String content = scope("", "", () -> chain(compensable(), block(1)));
                 String mappings = parameter("input", wait, "duration(\"PT1H\")")
                         + parameter("output", compute(RandomValueType.DURATION, false), wait + " * 2");
-                yield boundary(
+                Block subprocess = boundary(
                         node("subProcess", async(), inputOutput(mappings) + content),
                         timer("Duration", "${" + wait + "}"),
                         chance(50),
                         node("task", "", ""));
+                yield chain(
+                        subprocess,
+                        node("intermediateThrowEvent", "", chance(50) ? "" : "<compensateEventDefinition/>"));
             }
             case CONDITIONAL_BOUNDARY -> {
                 String flag = compute(RandomValueType.BOOLEAN, false);

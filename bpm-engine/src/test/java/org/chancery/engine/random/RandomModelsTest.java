@@ -36,8 +36,12 @@ class RandomModelsTest {
     private static final long FIRST = Long.getLong("chancery.random-models.first", 3);
     private static final int MODELS_PER_NODE = 25; // deployments and scans slow down as a node fills
 
-    /** Seeds that once failed: a timer of a completed subprocess, and cancelled asynchronous continuations. */
-    private static final long[] REGRESSIONS = {210, 241, 268};
+    /** Seeds that once failed: a timer and mappings of a completed subprocess, and cancelled asynchronous continuations. */
+    private static final long[] REGRESSIONS = Stream.of(
+                    System.getProperty("chancery.random-models.seeds", "21,210,241,268,324")
+                            .split(","))
+            .mapToLong(Long::parseLong)
+            .toArray();
 
     private final Set<Enum<?>> used = new HashSet<>();
     private int generated;

@@ -96,7 +96,7 @@ public final class GatedEngineFixture implements AutoCloseable {
         gated = new GatedDataSource(database, gate);
         configuration = ProcessEngineConfigurer.configure(
                 "test-" + count++, gated, clock, List.of(new ControlFlowPlugin(true)), Map.of(), Optional.of(gate));
-        configuration.setExpressionManager(new RestrictedExpressionEvaluator(Map.of()));
+        configuration.setExpressionManager(new RestrictedExpressionEvaluator(configuration.getBeans()));
 
         engine = configuration.buildProcessEngine();
         EngineCacheInvalidator caches = new EngineCacheInvalidator(configuration);
