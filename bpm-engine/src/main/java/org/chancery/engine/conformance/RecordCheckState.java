@@ -76,7 +76,7 @@ final class RecordCheckState {
         }
     }
 
-    /** Returns the most recently cancelled instance of the element. */
+    /** Returns the most recently cancelled instance of the element, preferring one that has no cause yet. */
     Optional<ReplayedActivity> lastCancelled(ReplayScope scope, String element) {
         return cancelled.stream()
                 .map(Cancellation::activity)
@@ -85,7 +85,7 @@ final class RecordCheckState {
                 .filter(activity -> activity.multiInstanceBody
                         || activity.node.multiInstance().isEmpty()
                         || scope.multiInstanceBody)
-                .reduce((first, last) -> last);
+                .reduce((first, last) -> hasCancellationCause(last) && !hasCancellationCause(first) ? first : last);
     }
 
     /** Adds a cause for cancelling this activity instance and everything inside it. */

@@ -103,7 +103,12 @@ final class RecordEndChecker {
                     .distinct()
                     .forEach(join -> new JoinChecker(scope, join, findings).checkWaiting(step));
         }
-        boolean finished = scope.started && scope.isEmpty() && !scope.reported && !scope.endsLater && !state.ended;
+        boolean finished = scope.started
+                && scope.isEmpty()
+                && scope.pendingFlows.isEmpty()
+                && !scope.reported
+                && !scope.endsLater
+                && !state.ended;
         if (finished) {
             scope.reported = true;
             findings.addDeviation(step, scope.node.id(), "end-missing", Map.of());

@@ -80,7 +80,9 @@ public final class JoinBehavior extends GatewayActivityBehavior {
 
     /** Returns the executions at or below this one that are at an activity. */
     static Stream<ExecutionEntity> tokens(ExecutionEntity execution) {
-        if (execution.isEventScope() || execution.isEnded()) {
+        // A token that pauses after an end event is marked as ended, but its scope is still open.
+        if (execution.isEventScope()
+                || execution.isEnded() && execution.getJobs().isEmpty()) {
             return Stream.empty();
         }
         return Stream.concat(

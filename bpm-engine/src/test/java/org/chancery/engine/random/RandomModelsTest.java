@@ -36,9 +36,9 @@ class RandomModelsTest {
     private static final long FIRST = Long.getLong("chancery.random-models.first", 3);
     private static final int MODELS_PER_NODE = 25; // deployments and scans slow down as a node fills
 
-    /** Seeds that once failed: a timer and mappings of a completed subprocess, and cancelled asynchronous continuations. */
+    /** Seeds that once failed, or those named in the property. */
     private static final long[] REGRESSIONS = Stream.of(
-                    System.getProperty("chancery.random-models.seeds", "21,210,241,268,324")
+                    System.getProperty("chancery.random-models.seeds", "21,210,241,268,324,365,377")
                             .split(","))
             .mapToLong(Long::parseLong)
             .toArray();
