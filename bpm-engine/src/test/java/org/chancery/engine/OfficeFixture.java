@@ -6,6 +6,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -47,6 +48,12 @@ public final class OfficeFixture implements AutoCloseable {
 
     public static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
+    private static final TimerSettings SCAN_ON_REQUEST = new TimerSettings(
+            TimerSettings.DEFAULT.leaderTasks(),
+            TimerSettings.DEFAULT.jobPolling(),
+            Duration.ofHours(1),
+            TimerSettings.DEFAULT.stateComparison());
+
     public final InMemoryLedger ledger = new InMemoryLedger();
     public final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
     public final IsolatedClock clock = new IsolatedClock(Instant.parse("2027-01-04T02:00:00Z"));
@@ -56,14 +63,15 @@ public final class OfficeFixture implements AutoCloseable {
     private final LedgerConformance witness = newWitness();
     private final RestServerFixture server;
 
-    public OfficeFixture(Path directory) throws Exception {
+    public OfficeFixture(Path directory, ServiceBundle... services) throws Exception {
         EngineConfig config = new EngineConfig(
                         "office",
                         DatabaseFixture.in(directory.resolve("db")),
                         clock.withZone(ZONE),
-                        List.of(),
+                        List.of(services),
                         Map.of(),
                         false)
+                .withTimers(SCAN_ON_REQUEST)
                 .withDirectDeployment(true)
                 .withFilingsPerHour(Integer.MAX_VALUE);
         node = (EngineNode) EngineNode.start(config, ledger, keys);

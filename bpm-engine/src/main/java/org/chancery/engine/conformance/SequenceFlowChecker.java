@@ -90,12 +90,11 @@ final class SequenceFlowChecker {
         List<String> all =
                 Stream.concat(taken.flows().stream(), open.get(true).stream()).toList();
         checkChoice(taken.step(), scope, node, all, taken.facts());
-        boolean certain = open.get(false).isEmpty();
-        List<String> rest =
-                Stream.concat(open.get(true).stream(), open.get(false).stream()).toList();
-        if (!rest.isEmpty()) {
-            scope.pendingFlows.add(new ReplayScope.PendingFlows(node.id(), rest, certain));
-        }
+        open.forEach((certain, flows) -> {
+            if (!flows.isEmpty()) {
+                scope.pendingFlows.add(new ReplayScope.PendingFlows(node.id(), flows, certain));
+            }
+        });
     }
 
     /** Returns whether the flow gets a token when all flows with a true condition are taken. */
@@ -197,7 +196,9 @@ final class SequenceFlowChecker {
         }
         Set<String> possible = new HashSet<>(expected);
         possible.addAll(uncertain);
-        possible.add(node.defaultFlow());
+        if (expected.isEmpty() && flows.size() == 1) {
+            possible.add(node.defaultFlow());
+        }
         if (!new HashSet<>(flows).containsAll(expected) || !possible.containsAll(flows)) {
             findings.addDeviation(
                     step, node.id(), "wrong-flow", Map.of("taken", format(flows), "expected", format(expected)));

@@ -36,6 +36,8 @@ record VariableSources(Set<String> computed, Set<String> supplied, boolean hasLi
                 computed,
                 supplied,
                 ModelDom.walk(process)
-                        .anyMatch(element -> element.getLocalName().endsWith("Listener")));
+                        .anyMatch(element -> element.getLocalName().endsWith("Listener")
+                                && !ModelDom.attribute(element, "delegateExpression")
+                                        .isEmpty()));
     }
 }

@@ -464,8 +464,7 @@ final class DataFlowBuilder {
     }
 
     private Point addListeners(Element owner, Point before) {
-        boolean callsCode = Stream.of("executionListener", "taskListener")
-                .flatMap(name -> BpmnDom.extensions(owner, name))
+        boolean callsCode = BpmnDom.extensions(owner, "executionListener")
                 .anyMatch(listener -> TemplateRule.calledHandler(listener).isPresent());
         return callsCode ? graph.add(Kind.UNKNOWN, before) : before;
     }

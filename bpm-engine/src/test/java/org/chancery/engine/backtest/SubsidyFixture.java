@@ -9,7 +9,6 @@ import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -22,23 +21,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.BacktestService;
-import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.SlaService;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.SevenDayCalendar;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -105,7 +102,10 @@ final class SubsidyFixture implements AutoCloseable {
                 "drop", context -> context.setStatus(CaseService.Status.WITHDRAWN),
                 "startOwnClock", context -> context.startClock(CUSTOM_POLICY));
         ServiceBundle bundle = new ServiceBundle(
-                SubsidyModels.KEY, SubsidyModels.FILES.resources(), handlers, Optional.of(new SevenDayCalendar()));
+                SubsidyModels.KEY,
+                SubsidyModels.FILES.resources(),
+                handlers,
+                Optional.of(new SevenDayCalendar(ZoneOffset.UTC)));
         engine = (EngineNode) EngineNode.start(
                 new EngineConfig("engine-1", database, new ManualClock(), List.of(bundle), Map.of(), false),
                 ledger,
@@ -280,53 +280,6 @@ final class SubsidyFixture implements AutoCloseable {
         @Override
         public Clock withZone(ZoneId zone) {
             throw new UnsupportedOperationException("this clock speaks UTC");
-        }
-    }
-
-    /** A calendar in which every day is a working day that ends at 17:00. */
-    private static final class SevenDayCalendar implements BusinessCalendar {
-        @Override
-        public ZoneId zone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public LocalTime closingTime() {
-            return LocalTime.of(17, 0);
-        }
-
-        @Override
-        public Instant deadline(Instant from, SlaPolicy.Days days, List<SlaService.Pause> pauses) {
-            Instant closing = from.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(17));
-            for (int counted = 0; counted < days.count(); ) {
-                Instant day = closing = closing.plus(Duration.ofDays(1));
-                if (pauses.stream()
-                        .noneMatch(pause ->
-                                pause.from().isBefore(day) && pause.until().isAfter(day))) {
-                    counted++;
-                }
-            }
-            return closing;
-        }
-
-        @Override
-        public int remainingDays(Instant from, SlaPolicy.Days days, List<SlaService.Pause> pauses, Instant now) {
-            return 0;
-        }
-
-        @Override
-        public Instant startOfLastDays(Instant from, Instant end, int workingDays) {
-            return from;
-        }
-
-        @Override
-        public Excerpt excerpt(Instant from, Instant end) {
-            return new Excerpt(List.of(), List.of(), Map.of(), false);
-        }
-
-        @Override
-        public SortedMap<Integer, Excerpt> years() {
-            return Collections.emptySortedMap();
         }
     }
 }

@@ -69,6 +69,21 @@ final class RandomModel {
         INSTANCE_INPUT
     }
 
+    /** Less common forms of the constructs. Every model has one of them. */
+    enum Variant {
+        LISTENER,
+        CASE_MESSAGE,
+        LEGAL_CLOCK,
+        THROWING_END,
+        CONDITIONAL_SUBPROCESS,
+        COMPENSATION_SUBPROCESS,
+        REPEATED_COMPENSATION,
+        CONDITIONAL_FLOWS,
+        REPEATED_TASK,
+        DUE_DATE,
+        REQUIRED_DECISION
+    }
+
     enum Feature {
         ASYNC_BEFORE,
         ASYNC_AFTER,
@@ -110,7 +125,7 @@ final class RandomModel {
     /** The variables that the model computes from public facts. */
     final Set<String> computed = new HashSet<>();
 
-    private final Random random;
+    private Random random;
     private final StringBuilder declarations = new StringBuilder("<error id='no' errorCode='no'/>");
     private final Set<String> publicFacts = new TreeSet<>();
     private StringBuilder xml = new StringBuilder();
@@ -136,7 +151,9 @@ final class RandomModel {
                         block(3),
                         block(2),
                         block(1),
-                        dataBlock(DataConstruct.values()[(int) (seed % DataConstruct.values().length)])));
+                        withVariant(
+                                seed,
+                                dataBlock(DataConstruct.values()[(int) (seed % DataConstruct.values().length)]))));
         process(key, body);
         String facts = chance(80) ? property("publicFacts", String.join(",", publicFacts)) : "";
         files.put(key + ".bpmn", """
@@ -231,9 +248,7 @@ final class RandomModel {
                 yield boundary(subprocess(() -> maybeEnd(inner.get(), error), ""), error, false, inner.get());
             }
             case ESCALATION -> {
-                String code = id("e");
-                declarations.append("<escalation id='%s' escalationCode='%<s'/>".formatted(code));
-                String escalation = "<escalationEventDefinition escalationRef='" + code + "'/>";
+                String escalation = escalation();
                 yield boundary(
                         subprocess(() -> chain(inner.get(), node("intermediateThrowEvent", "", escalation)), ""),
                         escalation,
@@ -303,8 +318,7 @@ final class RandomModel {
             }
             case CONDITIONAL_BOUNDARY -> {
                 String flag = compute(RandomValueType.BOOLEAN, false);
-                String event = "<conditionalEventDefinition camunda:variableName='" + flag + "'>"
-                        + expression("condition", flag) + "</conditionalEventDefinition>";
+                String event = whenSet(flag);
                 yield chain(
                         assign(flag, "false"),
                         boundary(
@@ -343,16 +357,11 @@ final class RandomModel {
             }
             case TEMPLATE ->
                 chain(
-                        node(
-                                "serviceTask",
-                                " camunda:delegateExpression='${issue}'" + async(),
-                                extensions((property("register", "permits")
-                                                + property("numberIn", define(RandomValueType.STRING, false)))
-                                        .replace("</camunda:properties><camunda:properties>", ""))),
-                        node(
-                                "serviceTask",
-                                " camunda:delegateExpression='${notify}'" + async(),
-                                extensions(property("status", "REFUSED"))));
+                        template(
+                                "issue",
+                                property("register", "permits")
+                                        + property("numberIn", define(RandomValueType.STRING, false))),
+                        template("notify", property("status", "REFUSED")));
             case MAP_PARAMETER -> {
                 Variable source = pick(variables);
                 yield node("task", async(), inputOutput("""
@@ -386,6 +395,163 @@ final class RandomModel {
                                                 .formatted(chance(50), list, async())));
             }
         };
+    }
+
+    /** Draws from a separate sequence, so that a new variant changes nothing else in a seed's model. */
+    private Block withVariant(long seed, Block before) {
+        Random main = random;
+        random = new Random(new SplittableRandom(-seed).nextLong());
+        Block block = chain(before, variant(use(Variant.values()[(int) (seed % Variant.values().length)])));
+        random = main;
+        return block;
+    }
+
+    private Block variant(Variant variant) {
+        String compensate = "<compensateEventDefinition/>";
+        return switch (variant) {
+            case LISTENER ->
+                staffTask(
+                        "",
+                        extensions("<camunda:executionListener event='%s' delegateExpression='${listen}'/>"
+                                .formatted(chance(50) ? "start" : "end")));
+            case CASE_MESSAGE -> {
+                String recipient = compute(RandomValueType.STRING, false);
+                String send =
+                        " camunda:delegateExpression='${sendMessage}' messageRef='" + declare("message", id("e")) + "'";
+                String settings = extensions(property("recipient", recipient));
+                yield chain(
+                        assign(recipient, "\"NOBODY\""),
+                        chance(50)
+                                ? node("sendTask", send + async(), settings)
+                                : node(
+                                        "intermediateThrowEvent",
+                                        async(),
+                                        settings + "<messageEventDefinition" + send + "/>"));
+            }
+            case LEGAL_CLOCK ->
+                chain(
+                        template(
+                                "startLegalClock",
+                                property("promised", "1") + property("statutory", "2") + property("office", "amr")),
+                        boundary(
+                                work("s"),
+                                timer("Date", chance(50) ? "${promisedDue}" : "${statutoryDue}"),
+                                chance(50),
+                                node("task", "", "")));
+            case THROWING_END ->
+                subprocess(
+                        () -> {
+                            String event = pick(List.of(
+                                    "<errorEventDefinition errorRef='no'/>", escalation(), event("signal", id("e"))));
+                            eventSubprocess(event, event.startsWith("<error") || chance(50), () -> work("s"));
+                            return subprocess(
+                                    () -> chain(work("s"), divert("${true}", node("endEvent", async(), event))), "");
+                        },
+                        "");
+            case CONDITIONAL_SUBPROCESS -> {
+                String flag = compute(RandomValueType.BOOLEAN, false);
+                yield chain(
+                        assign(flag, "false"),
+                        subprocess(
+                                () -> {
+                                    eventSubprocess(whenSet(flag), chance(50), () -> node("task", "", ""));
+                                    return chain(work("s"), assign(flag, "true"), work("s"));
+                                },
+                                ""));
+            }
+            case COMPENSATION_SUBPROCESS ->
+                subprocess(
+                        () -> chain(
+                                subprocess(
+                                        () -> {
+                                            eventSubprocess(
+                                                    compensate,
+                                                    true,
+                                                    () -> node("intermediateThrowEvent", "", compensate));
+                                            return compensable();
+                                        },
+                                        ""),
+                                divert("${true}", node("endEvent", "", compensate))),
+                        "");
+            case REPEATED_COMPENSATION ->
+                subprocess(
+                        () -> chain(
+                                subprocess(this::compensable, twice()), node("intermediateThrowEvent", "", compensate)),
+                        "");
+            case CONDITIONAL_FLOWS -> {
+                String fallback = id("f");
+                Block fork = node("serviceTask", external() + " default='" + fallback + "'" + async(), "");
+                Block join = node("inclusiveGateway", async(), "");
+                flow(fallback, fork, join, "");
+                flow(id("f"), fork, chain(node("task", async(), ""), join), condition());
+                flow(id("f"), fork, chain(branch(() -> work("s")), join), condition());
+                yield new Block(fork.entry(), join.exit());
+            }
+            case REPEATED_TASK -> {
+                process(key + "-each", scope("", "", () -> node("task", async(), "")));
+                yield chance(50)
+                        ? staffTask("", twice())
+                        : node("callActivity", " calledElement='" + key + "-each'" + async(), twice());
+            }
+            case DUE_DATE -> {
+                String due = compute(RandomValueType.DATE, false);
+                yield chain(assign(due, "date(\"2028-02-29\")"), staffTask(" camunda:dueDate='${" + due + "}'", ""));
+            }
+            case REQUIRED_DECISION -> {
+                Variable source = pick(variables);
+                files.put(key + "-graph.dmn", """
+    <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d%1$s" name="d" namespace="urn:random">
+      <decision id="%1$s-a" name="given"><variable name="given"/>
+        <literalExpression><text>%2$s</text></literalExpression></decision>
+      <decision id="%1$s-b" name="both"><variable name="both"/>
+        <informationRequirement><requiredDecision href="#%1$s-a"/></informationRequirement>
+        <literalExpression><text>{fee: 0.1 + 0.2, source: given}</text></literalExpression></decision>
+    </definitions>""".formatted(key, source.name()));
+                yield node(
+                        "businessRuleTask",
+                        " camunda:decisionRef='%s-b' camunda:resultVariable='%s' camunda:mapDecisionResult='%s'"
+                                        .formatted(
+                                                key,
+                                                compute(RandomValueType.CONTEXT, source.personal()),
+                                                pick(List.of(
+                                                        "singleEntry", "singleResult", "collectEntries", "resultList")))
+                                + async(),
+                        "");
+            }
+        };
+    }
+
+    private Block staffTask(String attributes, String content) {
+        String id = id("u");
+        return branch(() ->
+                node(id, "userTask", " camunda:candidateGroups='amr'" + attributes + form(id, 1) + async(), content));
+    }
+
+    private Block template(String handler, String properties) {
+        return node(
+                "serviceTask",
+                " camunda:delegateExpression='${" + handler + "}'" + async(),
+                extensions(properties.replace("</camunda:properties><camunda:properties>", "")));
+    }
+
+    private void eventSubprocess(String event, boolean interrupts, Supplier<Block> content) {
+        node("subProcess", " triggeredByEvent='true'", scope(" isInterrupting='" + interrupts + "'", event, content));
+    }
+
+    private String twice() {
+        return "<multiInstanceLoopCharacteristics isSequential='%s'><loopCardinality>2</loopCardinality></multiInstanceLoopCharacteristics>"
+                .formatted(chance(50));
+    }
+
+    private String whenSet(String flag) {
+        return "<conditionalEventDefinition camunda:variableName='" + flag + "'>" + expression("condition", flag)
+                + "</conditionalEventDefinition>";
+    }
+
+    private String escalation() {
+        String code = id("e");
+        declarations.append("<escalation id='%s' escalationCode='%<s'/>".formatted(code));
+        return "<escalationEventDefinition escalationRef='" + code + "'/>";
     }
 
     private static String inputOutput(String parameters) {

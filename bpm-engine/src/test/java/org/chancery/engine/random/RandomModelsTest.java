@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -21,8 +22,10 @@ import java.util.stream.Stream;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.OfficeFixture;
+import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.fixtures.SevenDayCalendar;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.node.EngineNode;
 import org.junit.jupiter.api.DynamicTest;
@@ -43,6 +46,13 @@ class RandomModelsTest {
             .mapToLong(Long::parseLong)
             .toArray();
 
+    /** An office takes its business calendar and handlers from a bundled service. */
+    private static final ServiceBundle BUNDLE = new ServiceBundle(
+            "calendar",
+            Map.of("empty.form", "{\"id\":\"empty\",\"components\":[]}".getBytes(StandardCharsets.UTF_8)),
+            Map.of("listen", context -> context.setVariable("heard", true)),
+            Optional.of(new SevenDayCalendar(OfficeFixture.ZONE)));
+
     private final Set<Enum<?>> used = new HashSet<>();
     private int generated;
     private int deployed;
@@ -60,7 +70,7 @@ class RandomModelsTest {
 
     private void runBatch(long first, Path directory) throws Exception {
         List<String> failures = new ArrayList<>();
-        try (OfficeFixture office = new OfficeFixture(directory)) {
+        try (OfficeFixture office = new OfficeFixture(directory, BUNDLE)) {
             LongStream seeds = LongStream.range(first, Math.min(first + MODELS_PER_NODE, FIRST + COUNT));
             LongStream extra = LongStream.of(REGRESSIONS).filter(seed -> first == FIRST && seed >= FIRST + COUNT);
             for (long seed : LongStream.concat(seeds, extra).toArray()) {
@@ -98,8 +108,9 @@ class RandomModelsTest {
         List<JsonNode> records = records(office, from);
         List<Map.Entry<String, JsonNode>> values = records.stream()
                 .flatMap(record -> record.path("transitions").valueStream())
-                .filter(step -> step.path("type").asText().equals("variable"))
-                .flatMap(step -> step.path("facts").propertyStream())
+                .flatMap(step ->
+                        Stream.of(step.path("facts"), step.path("decision").path("outputs")))
+                .flatMap(JsonNode::propertyStream)
                 .filter(fact -> model.computed.contains(fact.getKey()))
                 .toList();
         if (!values.isEmpty()) {
@@ -135,6 +146,7 @@ class RandomModelsTest {
             assertThat(used)
                     .contains(RandomModel.Construct.values())
                     .contains(RandomModel.DataConstruct.values())
+                    .contains(RandomModel.Variant.values())
                     .contains(RandomModel.Feature.values())
                     .contains(RandomModel.Start.values())
                     .contains(RandomValueType.values());

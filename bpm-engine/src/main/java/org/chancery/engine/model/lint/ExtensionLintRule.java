@@ -78,15 +78,17 @@ final class ExtensionLintRule {
     /** Reports entries that were added in the properties panel but left empty. */
     private static void checkComplete(Element element, LintReport report) {
         boolean isMapping = BpmnDom.isExtension(element, "in") || BpmnDom.isExtension(element, "out");
-        boolean isListener =
-                BpmnDom.isExtension(element, "executionListener") || BpmnDom.isExtension(element, "taskListener");
+
         if (isMapping
                 && !hasAnyAttribute(element, "variables", "businessKey")
                 && !(hasAnyAttribute(element, "source", "sourceExpression") && hasAnyAttribute(element, "target"))) {
             report.add(element, "unrunnable.incomplete-mapping");
         }
-        if (isListener
-                && !hasAnyAttribute(element, "delegateExpression", "expression", "class")
+        if (BpmnDom.isExtension(element, "taskListener")) {
+            report.add(element, "unrunnable.task-listener");
+        }
+        if (BpmnDom.isExtension(element, "executionListener")
+                && !hasAnyAttribute(element, "delegateExpression", "class")
                 && BpmnDom.children(element).noneMatch(part -> BpmnDom.isExtension(part, "script"))) {
             report.add(element, "unrunnable.idle-listener");
         }
