@@ -62,8 +62,8 @@ class CertificationPanel extends Div {
         showPremises(certification.premises(), context.names());
         if (!certification
                 .witnesses()
-                .isEmpty()) { // last, so that new signatures do not move a field while the user is typing
-            add(new CaseWitnessTable(certification.witnesses(), time));
+                .isEmpty()) { // below the findings, so that new signatures do not move a field in use
+            addComponentAtIndex(indexOf(premises), new CaseWitnessTable(certification.witnesses(), time));
         }
     }
 
