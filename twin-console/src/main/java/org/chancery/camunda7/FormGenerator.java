@@ -37,11 +37,16 @@ final class FormGenerator {
     FormGenerator(SourceProject project, Set<String> publicFields, List<ConversionNote> notes) {
         this.project = project;
         this.publicFields = publicFields;
-        for (String path : project.paths(".form")) {
+        for (String path : project.paths(".form").reversed()) {
             try {
                 ObjectNode form = JSON.createObjectNode();
                 JSON.readerForUpdating(form).readValue(project.content(path));
                 String id = form.path("id").asString(ProcessConverter.toCode(path));
+                if (forms.containsKey(id)) { // a form key names the file, so both forms may be in use
+                    notes.add(new ConversionNote(
+                            path, "", "changed.replaced", List.of(id, ProcessConverter.toCode(path))));
+                    id = ProcessConverter.toCode(path);
+                }
                 forms.put(id, form.put("id", id));
                 idByPath.put(path, id);
             } catch (JacksonException e) {
@@ -104,6 +109,9 @@ final class FormGenerator {
                     .forEach(option ->
                             addOption(field, option.hasAttr("value") ? option.val() : option.text(), option.text()));
             input.attributes().forEach(attribute -> constrain(field, attribute.getKey(), attribute.getValue()));
+            if (input.hasAttr("required")) { // in HTML, this includes a checkbox that must be ticked
+                field.withObject("validate").put("required", true);
+            }
         }
     }
 

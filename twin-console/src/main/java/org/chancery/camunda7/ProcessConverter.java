@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.expression.JuelTemplate;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -99,7 +100,7 @@ final class ProcessConverter {
     private void convertScript(Element script, String languageAttribute) {
         if (script.getAttribute(languageAttribute).isEmpty()) {
             inlineVariables(script);
-        } else if (!script.getAttribute(languageAttribute).equals("feel")) {
+        } else if (ScriptTranslator.supports(script.getAttribute(languageAttribute))) {
             ScriptTranslator.toFeel(script.getTextContent()).ifPresent(feel -> {
                 script.setAttribute(languageAttribute, "feel");
                 script.setTextContent(replace(script, script.getTextContent(), feel));
@@ -141,6 +142,14 @@ final class ProcessConverter {
             setExtension(element, "decisionRefBinding", "deployment");
             return;
         }
+        Optional<String> supported = BpmnDom.extension(element, "expression")
+                .map(ScriptTranslator::inlineVariables)
+                .filter(text ->
+                        !text.isBlank() && JuelTemplate.findForbidden(text).isEmpty());
+        if (supported.isPresent() && BpmnDom.is(element, "serviceTask")) {
+            setExtension(element, "expression", supported.get());
+            return;
+        }
         Optional<String> result = takeExtension(element, "resultVariable");
         Optional<String> name = Stream.of("class", "delegateExpression")
                 .flatMap(kind -> takeExtension(element, kind).stream())
@@ -155,13 +164,16 @@ final class ProcessConverter {
                         .map(Element::getTextContent)
                         .findFirst());
         boolean feel = element.getAttribute("scriptFormat").equals("feel");
+        boolean translatable = feel || ScriptTranslator.supports(element.getAttribute("scriptFormat"));
         if (BpmnDom.is(element, "scriptTask")) {
             BpmnDom.children(element, "script").toList().forEach(ModelDocument::remove);
             element.removeAttribute("scriptFormat");
             rename(element, "serviceTask");
         }
-        var assignment = script.flatMap(code ->
-                feel ? result.map(variable -> Map.entry(variable, code)) : ScriptTranslator.toAssignment(code, result));
+        var assignment = script.filter(any -> translatable)
+                .flatMap(code -> feel
+                        ? result.map(variable -> Map.entry(variable, code))
+                        : ScriptTranslator.toAssignment(code, result));
         List<Element> connectors = BpmnDom.extensions(element, "connector").toList();
         connectors.forEach(this::drop);
         if (assignment.isPresent() && BpmnDom.is(element, "serviceTask")) {

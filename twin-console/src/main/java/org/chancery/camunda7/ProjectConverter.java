@@ -136,7 +136,7 @@ public final class ProjectConverter {
                         property.setAttribute("name", "custom:" + name);
                         model.note(property, "changed.replaced", name, "custom:" + name);
                     });
-        } else if (finding.code().matches("data\\.(never-set|undeclared)")) {
+        } else if (finding.code().equals("data.never-set")) {
             BpmnDefinitions graph = new BpmnDefinitions(model.root());
             Optional<BpmnNode> reader = graph.node(finding.element());
             Stream<BpmnNode> before = reader.map(ProjectConverter::predecessors)
@@ -151,7 +151,7 @@ public final class ProjectConverter {
                         node.element(), name, String.valueOf(finding.details().get("type")))) {
                     return predecessors(node);
                 }
-                model.note(node.element(), "changed.field", name);
+                model.note(node.element(), "manual.field", name);
                 return Stream.empty();
             });
         }

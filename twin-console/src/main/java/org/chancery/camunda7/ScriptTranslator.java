@@ -20,6 +20,11 @@ final class ScriptTranslator {
 
     private ScriptTranslator() {}
 
+    /** @param language a script format; empty means JUEL */
+    static boolean supports(String language) {
+        return language.matches("(?i)|juel|groovy|(java|ecma)script|(graal\\.)?js|nashorn");
+    }
+
     /** Replaces calls that only read a variable or the business key. */
     static String inlineVariables(String code) {
         return code.replaceAll("(?:execution|task)\\.getVariable\\(\\s*[\"'](\\w+)[\"']\\s*\\)", "$1")

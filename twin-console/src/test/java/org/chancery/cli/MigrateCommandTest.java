@@ -1,6 +1,7 @@
 package org.chancery.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +105,51 @@ class MigrateCommandTest {
         assertThat(office.check(number).verdict())
                 .as("%s", office.check(number))
                 .isEqualTo(CaseConformance.Verdict.CONFORMANT);
+    }
+
+    @Test
+    void expressionTasksKeepTheirMeaning() throws IOException {
+        writeProcess(
+                "<serviceTask id='a' c:expression='2027-01-31' c:resultVariable='day'/><serviceTask id='b' c:expression='${true}'/>");
+        office.deploy(migrate(directory, directory.resolve("out")));
+        String number = office.start("p", Map.of());
+        assertThat(office.variable(number, "day")).isEqualTo("2027-01-31");
+        assertThat(office.visited(number)).contains("e");
+    }
+
+    @Test
+    void templateIsNotReadAsArithmetic() throws IOException {
+        writeProcess(
+                "<scriptTask id='a' scriptFormat='freemarker' c:resultVariable='day'><script>2027-01-31</script></scriptTask><task id='b'/>");
+        assertThat(migrate(directory, directory.resolve("out")).get("p.bpmn"))
+                .contains("it-a")
+                .doesNotContain("feel");
+    }
+
+    @Test
+    void formsLoseNothingSilently() throws IOException {
+        writeProcess(
+                "<scriptTask id='a' scriptFormat='groovy' c:resultVariable='y'><script>score > 1</script></scriptTask><userTask id='b' c:formKey='embedded:app:b.html'/>");
+        Files.writeString(directory.resolve("b.html"), "<input type='checkbox' cam-variable-name='consent' required>");
+        Files.writeString(directory.resolve("one.form"), "{\"id\":\"same\",\"components\":[]}");
+        Files.copy(directory.resolve("one.form"), directory.resolve("two.form"));
+        Map<String, String> files = migrate(directory, directory.resolve("out"));
+        String report = Files.readString(directory.resolve("out/REPORT.md"));
+        assertSoftly(softly -> {
+            softly.assertThat(files.get("p-b.form")).contains("\"required\" : true");
+            softly.assertThat(files).containsKeys("same.form", "one-form.form");
+            softly.assertThat(report.split("## ")[1]).startsWith("Left to do").contains("`score`");
+        });
+    }
+
+    /** Writes a process that runs the steps {@code a} and {@code b}. */
+    private void writeProcess(String steps) throws IOException {
+        Files.writeString(directory.resolve("p.bpmn"), """
+                <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t"
+                xmlns:c="http://camunda.org/schema/1.0/bpmn"><process id="p" isExecutable="true">
+                <startEvent id="s"/>%s<endEvent id="e"/><sequenceFlow id="f1" sourceRef="s" targetRef="a"/>
+                <sequenceFlow id="f2" sourceRef="a" targetRef="b"/><sequenceFlow id="f3" sourceRef="b" targetRef="e"/>
+                </process></definitions>""".formatted(steps));
     }
 
     @Test
