@@ -5,13 +5,21 @@ import java.util.Collections;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.OfficeZone;
+import org.chancery.engine.gate.ReadOnlyExpression;
 import org.chancery.engine.gate.SharedSchemaBpmnParse;
 import org.operaton.bpm.engine.delegate.Expression;
 import org.operaton.bpm.engine.delegate.VariableScope;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.operaton.bpm.engine.impl.bpmn.parser.MessageDefinition;
+import org.operaton.bpm.engine.impl.core.variable.mapping.value.ParameterValueProvider;
+import org.operaton.bpm.engine.impl.el.ElValueProvider;
 import org.operaton.bpm.engine.impl.el.FixedValue;
 import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationImpl;
 import org.operaton.bpm.engine.impl.jobexecutor.TimerDeclarationType;
@@ -28,6 +36,11 @@ final class ControlFlowBpmnParse extends SharedSchemaBpmnParse {
 
     private static final Set<String> EXTENSIONS =
             Set.of(BpmnParser.CAMUNDA_BPMN_EXTENSIONS_NS, BpmnParser.OPERATON_BPMN_EXTENSIONS_NS);
+
+    /** What fits the engine's columns. */
+    private static final String NAME = "(?s).{1,255}";
+
+    private static final String PRIORITY = "[-+]?\\d{1,9}";
 
     private final boolean startTimers;
     /** The start events that take over the asynchronous continuation of their event subprocess. */
@@ -109,7 +122,60 @@ final class ControlFlowBpmnParse extends SharedSchemaBpmnParse {
         TaskDefinition task = super.parseTaskDefinition(element, key, activity, process);
         task.setDueDateExpression(toDate(task.getDueDateExpression(), key));
         task.setFollowUpDateExpression(toDate(task.getFollowUpDateExpression(), key));
+        Expression priority = task.getPriorityExpression();
+        task.setPriorityExpression(
+                convert(priority, text -> text.isEmpty() ? null : require(PRIORITY, text, priority)));
+        task.setNameExpression(convert(
+                task.getNameExpression(),
+                text -> text.length() <= 255 ? text : text.substring(0, text.offsetByCodePoints(255, -1)) + "…"));
         return task;
+    }
+
+    @Override
+    protected ParameterValueProvider parsePriority(Element element, String attribute) {
+        ParameterValueProvider parsed = super.parsePriority(element, attribute);
+        return parsed instanceof ElValueProvider computed
+                ? new ElValueProvider(convert(
+                        computed.getExpression(),
+                        text -> Long.valueOf(require(PRIORITY, text, computed.getExpression()))))
+                : parsed;
+    }
+
+    @Override
+    protected ParameterValueProvider parseTopic(Element element, String attribute) {
+        ParameterValueProvider parsed = super.parseTopic(element, attribute);
+        return parsed instanceof ElValueProvider computed
+                ? new ElValueProvider(toName(computed.getExpression()))
+                : parsed;
+    }
+
+    @Override
+    public void parseProcessDefinitions() {
+        messages.replaceAll((id, message) -> new MessageDefinition(id, toName(message.getExpression())));
+        signals.values().forEach(signal -> signal.setExpression(toName(signal.getExpression())));
+        super.parseProcessDefinitions();
+    }
+
+    private static ReadOnlyExpression toName(Expression source) {
+        return convert(source, text -> require(NAME, text, source));
+    }
+
+    /** Passes an expression's value to the converter as text, which is empty for null. */
+    private static ReadOnlyExpression convert(Expression source, Function<String, Object> converter) {
+        return source == null
+                ? null
+                : new ReadOnlyExpression(
+                        source.getExpressionText(),
+                        source.isLiteralText(),
+                        scope -> converter.apply(Objects.toString(source.getValue(scope), "")));
+    }
+
+    private static String require(String pattern, String text, Expression source) {
+        if (!text.matches(pattern)) {
+            throw new EngineException.NotPermitted(
+                    "value.wrong-type", Map.of("expression", source.getExpressionText()));
+        }
+        return text;
     }
 
     /** Reads a task's date like a timer's, except that null means no date. */

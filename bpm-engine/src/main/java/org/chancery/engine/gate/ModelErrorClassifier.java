@@ -10,15 +10,24 @@ import org.operaton.bpm.engine.ProcessEngineException;
 /** Recognises the errors of Operaton that mean that a model has no way forward with the values it was given. */
 public final class ModelErrorClassifier {
 
-    private static final Pattern NO_FLOW = Pattern.compile("ENGINE-0200[46] [^']*'([^']*)'");
+    /** By error code, the start of a message whose first group is the id of an element. */
+    private static final Map<String, Pattern> MESSAGES = Map.of(
+            "value.no-flow", Pattern.compile("ENGINE-0200[46] [^']*'([^']*)'"),
+            "value.unhandled-error", Pattern.compile("ENGINE-02042 [^']*'([^']*)'"),
+            "value.no-version",
+                    Pattern.compile("no (?:processes|decision definition) deployed with key = '([^']*)', version"));
 
     private ModelErrorClassifier() {}
 
     /** Returns the rejection that one exception, without its causes, stands for. */
     public static Optional<EngineException> classify(Throwable thrown) {
-        Matcher noFlow = NO_FLOW.matcher(String.valueOf(thrown.getMessage()));
-        return thrown instanceof ProcessEngineException && noFlow.lookingAt()
-                ? Optional.of(new EngineException.NotPermitted("value.no-flow", Map.of("element", noFlow.group(1))))
-                : Optional.empty();
+        for (Map.Entry<String, Pattern> known : MESSAGES.entrySet()) {
+            Matcher message = known.getValue().matcher(String.valueOf(thrown.getMessage()));
+            if (thrown instanceof ProcessEngineException && message.lookingAt()) {
+                return Optional.of(
+                        new EngineException.NotPermitted(known.getKey(), Map.of("element", message.group(1))));
+            }
+        }
+        return Optional.empty();
     }
 }

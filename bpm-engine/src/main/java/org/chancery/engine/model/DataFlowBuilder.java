@@ -112,17 +112,21 @@ final class DataFlowBuilder {
         }
         enclosing.add(scope);
         int firstThrown = thrown.size();
-        // Where branches always run together, a variable is missing only if all of them lack it.
-        Kind merge = scope.nodes().stream().anyMatch(DataFlowBuilder::forks) ? Kind.JOIN : Kind.STEP;
-        scope.nodes()
-                .forEach(node -> entries.put(
-                        node,
-                        graph.add(
-                                node.is("parallelGateway")
-                                        ? Kind.JOIN
-                                        : node.is("inclusiveGateway") ? merge : Kind.STEP)));
+        List<List<Set<Element>>> forks = scope.nodes().stream()
+                .filter(DataFlowBuilder::forks)
+                .map(fork ->
+                        fork.outgoing().stream().map(flow -> branch(fork, flow)).toList())
+                .toList();
+        for (BpmnNode node : scope.nodes()) {
+            Kind kind = node.is("inclusiveGateway")
+                    ? merge(forks, node.incoming().stream().map(BpmnFlow::element))
+                    : Kind.STEP;
+            entries.put(node, graph.add(node.is("parallelGateway") ? Kind.JOIN : kind));
+        }
         Point started = graph.add(Kind.STEP);
-        Point ended = graph.add(merge);
+        Point ended = graph.add(merge(
+                forks,
+                scope.nodes().stream().filter(node -> node.outgoing().isEmpty()).map(BpmnNode::element)));
         Point exit = graph.add(Kind.STEP, ended);
         Point entry = addListeners(scope.element(), before);
         Set<BpmnNode> mainPath = GraphSearch.reachable(
@@ -139,6 +143,9 @@ final class DataFlowBuilder {
                     && mainPath.contains(node)
                     && THROWN.stream().noneMatch(node::hasTrigger)) {
                 ended.follow(done);
+                if (node.hasTrigger("terminate")) { // does not wait for the other branches
+                    exit.follow(done);
+                }
             }
         }
         readSettings(
@@ -158,6 +165,32 @@ final class DataFlowBuilder {
         }
         enclosing.removeLast();
         return exit;
+    }
+
+    /** Returns the flows and nodes that a branch can reach before it returns to its fork. */
+    private Set<Element> branch(BpmnNode fork, BpmnFlow first) {
+        Set<Element> reached = new HashSet<>(Set.of(first.element()));
+        GraphSearch.reachable(first.target().stream(), node -> {
+            analysis.budget.spend(1 + node.outgoing().size());
+            reached.add(node.element());
+            node.outgoing().forEach(flow -> reached.add(flow.element()));
+            return node.successors().filter(next -> !next.equals(fork));
+        });
+        return reached;
+    }
+
+    /** Where the branches of a fork arrive separately, a variable is missing only if all arrivals lack it. */
+    private Kind merge(List<List<Set<Element>>> forks, Stream<Element> arrivals) {
+        List<Element> all = arrivals.toList();
+        for (List<Set<Element>> branches : forks) {
+            analysis.budget.spend(branches.size() * all.size());
+            Stream<List<Element>> reached = branches.stream()
+                    .map(branch -> all.stream().filter(branch::contains).toList());
+            if (reached.filter(some -> !some.isEmpty()).distinct().count() > 1) {
+                return Kind.JOIN;
+            }
+        }
+        return Kind.STEP;
     }
 
     private static boolean forks(BpmnNode node) {
@@ -185,7 +218,12 @@ final class DataFlowBuilder {
         if (BpmnDom.extension(element, "decisionRef").isPresent()) {
             local = local.withLocals(List.of("decisionResult"));
         }
-        VariableScopeModel inner = local;
+        VariableScopeModel inner = local.withLocals(BpmnDom.extensions(element, "out")
+                .filter(mapping -> mapping.getAttribute("local").equals("true"))
+                .map(mapping -> mapping.getAttribute("target"))
+                .filter(name -> inputs.stream()
+                        .noneMatch(input -> input.getAttribute("name").equals(name)))
+                .toList());
         Point worked = addWork(node, inner, ready);
         if (!node.is("boundaryEvent")) {
             readSettings(element, parts(node), inner, node.is("startEvent") ? worked : ready);
@@ -201,7 +239,7 @@ final class DataFlowBuilder {
                                 .noneMatch(
                                         count -> count.getTextContent().strip().matches("[1-9]\\d*")))
                         .isPresent()
-                ? graph.add(Kind.STEP, point, graph.add(Kind.UNDECLARED, entry))
+                ? graph.add(Kind.STEP, point, graph.add(Kind.EMPTY_LOOP, entry))
                 : point;
         for (BpmnNode event : node.boundaryEvents()) {
             readSettings(event.element(), parts(event), loop.isPresent() ? outer : inner, ready);
@@ -308,9 +346,8 @@ final class DataFlowBuilder {
                 .isPresent();
         Set<String> declared =
                 new HashSet<>(names(element, receives ? MessageDeclarations.FIELDS : ProcessMetadata.WORKER_RESULTS));
-        Kind kind = (worker || receives) && declared.isEmpty() ? Kind.UNDECLARED : Kind.STEP;
         Point done = graph.add(
-                code || submits && form.isEmpty() && !receives && !node.hasTrigger("timer") ? Kind.UNKNOWN : kind,
+                code || submits && form.isEmpty() && !receives && !node.hasTrigger("timer") ? Kind.UNKNOWN : Kind.STEP,
                 ready);
         if (worker || code) {
             thrown.add(new Thrown(Optional.empty(), done));
@@ -393,11 +430,14 @@ final class DataFlowBuilder {
     private Point addCall(Element call, VariableScopeModel caller, Point ready) {
         Point unknown = graph.add(Kind.UNKNOWN, ready);
         thrown.add(new Thrown(Optional.empty(), unknown));
-        Optional<ParsedDeployment.Process> called = analysis.findProcess(call.getAttribute("calledElement"));
+        Optional<ParsedDeployment.Process> called = analysis.findCalled(process.files(), call);
         if (called.isEmpty()) {
             return unknown;
         }
         boolean foreign = called.get().files() != analysis.files;
+        if (called.get().file() != process.file() && !called.get().scope().canStartWithoutTrigger()) {
+            analysis.report(site(call, called.get().key()), "bpmn.called-start", Map.of());
+        }
         DataFlowBuilder builder = new DataFlowBuilder(
                 analysis,
                 graph,

@@ -54,8 +54,8 @@ final class DataFlowGraph {
         BORDER,
         /** Code or a caller that may set anything. */
         UNKNOWN,
-        /** A worker or message that does not declare what it sets, or an activity that may have no instances. */
-        UNDECLARED
+        /** The way past an activity that may have no instances. */
+        EMPTY_LOOP
     }
 
     /** A moment in a case. Its reads precede its writes. Compared by identity. */

@@ -29,10 +29,12 @@ import org.w3c.dom.Element;
  * from places that are stored in clear. Conditions are not evaluated, so every drawn path counts.
  *
  * @param deployed finds the deployment that has the latest version of a process
+ * @param callers deployed processes that may call one of the checked ones
  */
-record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed) implements ModelRule {
+record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed, List<ParsedDeployment.Process> callers)
+        implements ModelRule {
 
-    private static final Set<String> WARNINGS = Set.of("data.undeclared", "data.always-empty", "data.optional");
+    private static final Set<String> WARNINGS = Set.of("data.empty-loop", "data.always-empty", "data.optional");
     private static final int MAX_FINDINGS = 100;
     private static final int MAX_QUOTE = 200;
 
@@ -43,11 +45,13 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed) imple
     /** Returns errors and {@linkplain #isWarning warnings}. */
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
-        Analysis analysis = new Analysis(files, deployed);
+        Analysis analysis = new Analysis(files, deployed, new ReachabilityGraph.Budget());
         for (ParsedDeployment.Process process : files.executableProcesses().toList()) {
             try {
-                DataFlowGraph graph = DataFlowBuilder.build(analysis, process);
-                graph.reads().forEach((variable, reads) -> analysis.check(graph, variable, reads));
+                analysis.check(process);
+                callers.stream()
+                        .filter(caller -> caller.callsLatest(process.key()))
+                        .forEach(caller -> analysis.checkCaller(caller, process));
             } catch (ReachabilityGraph.BudgetExceededException e) {
                 analysis.report(new Site(process.file(), process.scope().element(), ""), "data.too-complex", Map.of());
                 break;
@@ -60,7 +64,7 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed) imple
     static final class Analysis {
 
         final ParsedDeployment files;
-        final ReachabilityGraph.Budget budget = new ReachabilityGraph.Budget();
+        final ReachabilityGraph.Budget budget;
         private final Function<String, Optional<ParsedDeployment>> deployed;
         private final Map<String, Optional<ParsedDeployment.Process>> processes = new HashMap<>();
         private final Map<String, ExpressionSignature> feel = new HashMap<>();
@@ -68,19 +72,22 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed) imple
         private final Set<Finding> errors = new LinkedHashSet<>();
         private final Set<Finding> warnings = new LinkedHashSet<>();
 
-        private Analysis(ParsedDeployment files, Function<String, Optional<ParsedDeployment>> deployed) {
+        private Analysis(
+                ParsedDeployment files,
+                Function<String, Optional<ParsedDeployment>> deployed,
+                ReachabilityGraph.Budget budget) {
+            this.budget = budget;
             this.files = files;
             this.deployed = deployed;
             files.executableProcesses().forEach(process -> processes.put(process.key(), Optional.of(process)));
         }
 
-        Optional<ParsedDeployment.Process> findProcess(String key) {
-            return processes.computeIfAbsent(
-                    key,
-                    first -> deployed.apply(key).stream()
-                            .flatMap(ParsedDeployment::executableProcesses)
-                            .filter(process -> process.key().equals(key))
-                            .findFirst());
+        Optional<ParsedDeployment.Process> findCalled(ParsedDeployment caller, Element call) {
+            String key = call.getAttribute("calledElement");
+            return caller != files && ReferenceRule.hasDeploymentBinding(call)
+                    ? caller.findProcess(key)
+                    : processes.computeIfAbsent(
+                            key, first -> deployed.apply(key).flatMap(found -> found.findProcess(key)));
         }
 
         /** Returns the signature of a condition, or of a parameter with its script, list or map. */
@@ -123,10 +130,29 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed) imple
             return new ExpressionSignature(decision.inputs(), result, false);
         }
 
+        private void check(ParsedDeployment.Process process) {
+            DataFlowGraph graph = DataFlowBuilder.build(this, process);
+            graph.reads().forEach((variable, reads) -> check(graph, variable, reads));
+        }
+
+        /** Reports a caller's first error at the called process, since the caller is not among the checked files. */
+        private void checkCaller(ParsedDeployment.Process caller, ParsedDeployment.Process called) {
+            Analysis other = new Analysis(files, deployed, budget);
+            other.check(caller);
+            other.errors.stream()
+                    .filter(error -> !errors.contains(error))
+                    .findFirst()
+                    .ifPresent(error -> report(
+                            new Site(called.file(), called.scope().element(), (String)
+                                    error.details().get("expression")),
+                            "data.caller",
+                            Map.of("process", caller.key())));
+        }
+
         private void check(DataFlowGraph graph, Variable variable, List<Read> reads) {
             Set<Point> doubtful = graph.findUnset(variable, Set.of(Kind.UNKNOWN));
             Set<Point> unset = reads.stream().map(Read::point).anyMatch(doubtful::contains)
-                    ? graph.findUnset(variable, Set.of(Kind.UNKNOWN, Kind.UNDECLARED))
+                    ? graph.findUnset(variable, Set.of(Kind.UNKNOWN, Kind.EMPTY_LOOP))
                     : Set.of();
             for (Read read : reads) {
                 boolean handled = read.input().absence().compareTo(Absence.HANDLED) >= 0;
@@ -135,7 +161,14 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed) imple
                         && !graph.isWritten(variable)) {
                     report(read, handled ? "data.always-empty" : "data.never-set", Map.of());
                 } else if (doubtful.contains(read.point()) && !handled) {
-                    report(read, unset.contains(read.point()) ? "data.unset" : "data.undeclared", Map.of());
+                    report(read, unset.contains(read.point()) ? "data.unset" : "data.empty-loop", Map.of());
+                }
+                if (files.handlerNames().contains(variable.name())
+                        && graph.isWritten(variable)
+                        && SignatureInference.ofJuel(read.site().expression())
+                                .inputs()
+                                .containsKey(variable.name())) {
+                    report(read, "data.handler-name", Map.of());
                 }
                 if (read.inClear()) {
                     graph.findPersonalSource(variable)

@@ -1,6 +1,7 @@
 package org.chancery.engine.model;
 
 import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,7 @@ final class DeploymentValidator {
     private final Map<String, byte[]> resources;
     private final List<Finding> readErrors = new ArrayList<>();
     private final ParsedDeployment files;
+    private final Map<String, ResourceEntity> latestFiles = findLatestFiles();
     private final List<BpmnLinter> linters;
     private final List<Finding> dataFlow;
     private final OrganisationRules organisation;
@@ -48,7 +50,7 @@ final class DeploymentValidator {
     DeploymentValidator(ModelRuleChecker checker, Map<String, byte[]> resources, boolean checkOrganisation) {
         this.resources = new TreeMap<>(resources);
         this.files = checker.read(resources, DeploymentValidator::isDeployed, readErrors);
-        this.dataFlow = applyRules(List.of(new DataFlowRule(key -> readDeployed(checker, key))));
+        this.dataFlow = applyRules(List.of(new DataFlowRule(key -> readDeployed(checker, key), findCallers(checker))));
         this.organisation = checkOrganisation
                 ? OrganisationRules.read(TransactionRunner.connection(Context.getCommandContext()))
                 : new OrganisationRules(Set.of());
@@ -63,7 +65,7 @@ final class DeploymentValidator {
         findings.addAll(applyRules(ModelRuleChecker.RULES));
         findings.addAll(applyRules(List.of(new StartMessageRule(DeploymentValidator::findProcessStartedBy))));
         if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // all files were readable
-            findings.addAll(checkCrossProcessSeparation(resources));
+            findings.addAll(checkCrossProcessSeparation());
         }
         // Skip the engine's parser for files with lint errors; it would report the same problems differently.
         Set<String> invalid = new HashSet<>();
@@ -100,9 +102,26 @@ final class DeploymentValidator {
         return rules.stream().flatMap(rule -> rule.check(files)).toList();
     }
 
-    private static List<Finding> checkCrossProcessSeparation(Map<String, byte[]> resources) {
-        CommandContext context = Context.getCommandContext();
+    private List<Finding> checkCrossProcessSeparation() {
         CrossProcessSeparationCheck separation = new CrossProcessSeparationCheck(resources);
+        latestFiles.forEach((key, file) -> separation.addDeployed(key, file.getName(), file.getBytes()));
+        return separation.findings().toList();
+    }
+
+    /** Returns the deployed processes that these files do not replace, and that may have a call activity. */
+    private List<ParsedDeployment.Process> findCallers(ModelRuleChecker checker) {
+        return latestFiles.keySet().stream()
+                .filter(key -> files.findProcess(key).isEmpty()
+                        && new String(latestFiles.get(key).getBytes(), StandardCharsets.UTF_8)
+                                .contains("calledElement"))
+                .flatMap(key -> readDeployed(checker, key).flatMap(found -> found.findProcess(key)).stream())
+                .toList();
+    }
+
+    /** Returns the file with the latest version of each process, by key. */
+    private static Map<String, ResourceEntity> findLatestFiles() {
+        CommandContext context = Context.getCommandContext();
+        Map<String, ResourceEntity> found = new TreeMap<>();
         // Avoid the query's list(): it parses every model, so an unreadable one would block its own replacement.
         ProcessDefinitionQueryImpl latest = new ProcessDefinitionQueryImpl();
         latest.latestVersion();
@@ -110,9 +129,9 @@ final class DeploymentValidator {
                 context.getProcessDefinitionManager().findProcessDefinitionsByQueryCriteria(latest, null)) {
             ResourceEntity file = context.getResourceManager()
                     .findResourceByDeploymentIdAndResourceName(process.getDeploymentId(), process.getResourceName());
-            separation.addDeployed(process.getKey(), file.getName(), file.getBytes());
+            found.put(process.getKey(), file);
         }
-        return separation.findings().toList();
+        return found;
     }
 
     private static Stream<Finding> checkWithEngine(String name, byte[] content) {

@@ -2,10 +2,12 @@ package org.chancery.engine.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnScope;
 
 /**
@@ -31,6 +33,20 @@ record ParsedDeployment(
         String key() {
             return scope.element().getAttribute("id");
         }
+
+        boolean callsLatest(String key) {
+            return BpmnDom.walk(scope.element())
+                    .anyMatch(call -> call.getAttribute("calledElement").equals(key)
+                            && BpmnDom.extension(call, "calledElementBinding")
+                                    .orElse("latest")
+                                    .equals("latest"));
+        }
+    }
+
+    Optional<Process> findProcess(String key) {
+        return executableProcesses()
+                .filter(process -> process.key().equals(key))
+                .findFirst();
     }
 
     Stream<Process> executableProcesses() {

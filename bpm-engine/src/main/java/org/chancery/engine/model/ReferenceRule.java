@@ -34,7 +34,10 @@ final class ReferenceRule implements ModelRule {
             return Stream.of(
                             findMissing(file, element, "form", BpmnDom.formKey(element), forms),
                             findMissing(file, element, "decision", decision, decisions),
-                            findMissing(file, element, "process", called, processes))
+                            findMissing(file, element, "process", called, processes),
+                            BpmnDom.extension(element, "calledElementTenantId")
+                                    .filter(tenant -> !tenant.isEmpty())
+                                    .map(tenant -> finding(file, element, "model.tenant", Map.of("tenant", tenant))))
                     .flatMap(Optional::stream);
         };
         ElementRule formKeys = (all, file, element) -> checkFormKeys(file, element);
@@ -54,7 +57,7 @@ final class ReferenceRule implements ModelRule {
     }
 
     /** With this binding, the engine searches only the same deployment. */
-    private static boolean hasDeploymentBinding(Element call) {
+    static boolean hasDeploymentBinding(Element call) {
         return BpmnDom.extension(call, "calledElementBinding").orElse("").equals("deployment");
     }
 

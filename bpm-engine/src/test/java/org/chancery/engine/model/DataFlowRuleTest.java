@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -116,7 +117,42 @@ class DataFlowRuleTest {
                 new Mistake("data.unset", choice("${n > 5}", SET_X), set("y", feel("«¦x != null and »x > 0"))),
                 new Mistake("data.unset", parallel(SET_X, set("y", "${«x¦n»}")), READ_X),
                 new Mistake("data.unset", guarded("«" + duration("PT1H") + "¦<errorEventDefinition/>»")),
-                new Mistake("data.undeclared", worker("it-a", "workerResults", "«¦x»"), READ_X),
+                new Mistake("data.never-set", worker("it-a", "workerResults", "«¦x»"), READ_X),
+                new Mistake("data.never-set", worker("it-a", "workerResults", "«¦x»"), DECIDE),
+                new Mistake(
+                        "data.never-set",
+                        call(PASS_X + "<camunda:out source='y' target='x'« local='true'¦»/>"),
+                        READ_X),
+                new Mistake(
+                        "data.empty-loop",
+                        set("«z¦x»", "${0}"),
+                        parallel(SET_X, NOTHING)
+                                .replace("<startEvent", repeat("${n}").replaceAll("</?task.*?>", "") + "<startEvent"),
+                        READ_X),
+                new Mistake(
+                        "data.unset",
+                        set("«z¦x»", "${0}"),
+                        afterParallelBlock(choice("${n > 5}", SET_X).replace("exclusive", "inclusive")),
+                        READ_X),
+                new Mistake(
+                        "data.unset",
+                        set("«z¦x»", "${0}"),
+                        afterParallelBlock(choice("${n > 5}", SET_X)
+                                .replace(flow("@t", "@j"), flow("@t", "@z") + "<endEvent id='@z'/>")
+                                .replace("exclusiveGateway id='@j'", "task id='@j'")),
+                        READ_X),
+                new Mistake(
+                        "data.unset",
+                        block(
+                                "<parallelGateway id='@s'/><task id='@j'/><endEvent id='@z'>«<terminateEventDefinition/>¦»</endEvent>"
+                                        + flow("@s", "@z") + chain("@s", "@j", SET_X)),
+                        READ_X),
+                new Mistake(
+                        "data.unset", parallel(SET_X, set("y", "${«x¦n»}")).replace("parallel", "inclusive"), READ_X),
+                new Mistake("data.handler-name", set("«notify¦x»", "${true}"), set("y", "${«notify¦x» ? 1 : 2}")),
+                new Mistake(
+                        "model.tenant",
+                        call(PASS_X).replace("'adder'", "'adder'« camunda:calledElementTenantId='t'¦»")),
                 new Mistake("data.always-empty", set("y", feel("«txet¦text» = null"))),
                 new Mistake("data.optional", repeat("${«spare¦n»}")),
                 new Mistake("data.optional", timer("PT${«spare¦n»}H")),
@@ -230,6 +266,80 @@ class DataFlowRuleTest {
     }
 
     @Test
+    void newVersionOfACalledProcessMustFitItsCallers() {
+        office.deploy(callee("", NOTHING));
+        String call = call("«¦" + PASS_X + "»").replace("adder", "callee");
+        office.deploy(files("$1", call));
+        assertThatThrownBy(() -> office.deploy(callee("", READ_X))).hasMessageContaining("data.caller");
+
+        office.deploy(files("$2", call));
+        office.deploy(callee("", READ_X));
+        assertThat(office.visited(office.start("p", Map.of("n", 2, "income", 3))))
+                .contains("end");
+
+        Map<String, String> bound = new HashMap<>(
+                files("$1", call.replace("'callee'", "'callee' camunda:calledElementBinding='deployment'")));
+        bound.putAll(callee("", NOTHING));
+        office.deploy(bound);
+        office.deploy(callee("", READ_X));
+    }
+
+    @Test
+    void deployedProcessWithoutAPlainStartCannotBeCalled() {
+        office.deploy(callee(
+                "<timerEventDefinition><timeCycle>R1/2020-01-01T00:00/P1D</timeCycle></timerEventDefinition>",
+                NOTHING));
+        assertThat(findings(files("", call("").replace("adder", "callee"))))
+                .extracting(Finding::code)
+                .containsExactly("bpmn.called-start");
+    }
+
+    @Test
+    void computedPrioritiesAndLongTaskNamesWork() throws Exception {
+        office.deploy(files("", worker("it-a' camunda:taskPriority='${n}", "a", "b"), task("amr", "Check ${text}")));
+        String number = office.start("p", Map.of("n", 2, "income", 3, "text", "a".repeat(255)));
+        assertThat(office.fetch(number, "it-a").at("/0/priority").asInt()).isEqualTo(2);
+        assertThat(office.work(number, "it-a", "{}").body()).isEmpty();
+        var task = office.node
+                .processEngine()
+                .getTaskService()
+                .createTaskQuery()
+                .processInstanceBusinessKey(number)
+                .singleResult();
+        assertThat(task.getName()).startsWith("Check aa").endsWith("…");
+        office.node.tasks().complete(AMR_LI, task.getId(), Map.of("n", 2, "income", 3));
+    }
+
+    static Stream<Mistake> runtimeMistakes() {
+        return Stream.of(
+                new Mistake("value.wrong-type", task("amr' camunda:priority='${n / 3}", "Check")),
+                new Mistake(
+                        "value.wrong-type",
+                        step("task", "camunda:asyncBefore='true' camunda:jobPriority='${spare}'", "")),
+                new Mistake("value.wrong-type", worker("it-${text}", "a", "b")),
+                new Mistake("value.wrong-type", step("receiveTask", "messageRef='computed'", "")),
+                new Mistake(
+                        "value.no-version",
+                        call(PASS_X)
+                                .replace(
+                                        "'adder'",
+                                        "'adder' camunda:calledElementBinding='version' camunda:calledElementVersion='9'")),
+                new Mistake(
+                        "value.no-version",
+                        SET_X,
+                        DECIDE.replace("'deployment'", "'versionTag' camunda:decisionRefVersionTag='z'")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("runtimeMistakes")
+    void settingThatFailsAtRunTimeIsExplained(Mistake mistake) {
+        office.deploy(files("", mistake.steps()));
+        assertThatThrownBy(() -> office.start("p", Map.of("n", 2, "income", 3, "text", "a".repeat(255))))
+                .isInstanceOf(EngineException.NotPermitted.class)
+                .hasMessageContaining(mistake.code());
+    }
+
+    @Test
     void sampleCasesHaveNoDataFlowErrors() throws IOException {
         try (Stream<Path> samples = Files.list(Path.of("src/test/resources/samples"))) {
             for (Path sample : samples.filter(
@@ -301,8 +411,22 @@ class DataFlowRuleTest {
                 "p.bpmn", definitions(process.replaceAll("«(.*?)¦(.*?)»", variant)), "f.form", FORM, "d.dmn", TABLE);
     }
 
+    private static Map<String, String> callee(String trigger, String step) {
+        return Map.of(
+                "callee.bpmn",
+                definitions("<process id='callee' isExecutable='true'><startEvent id='c'>" + trigger + "</startEvent>"
+                        + chain("c", "end", step) + "<endEvent id='end'/></process>"));
+    }
+
+    private static String afterParallelBlock(String block) {
+        return block.replace(
+                flow("@b", "@s"),
+                "<parallelGateway id='@p'/><parallelGateway id='@q'/>" + flow("@b", "@p") + flow("@p", "@q")
+                        + chain("@p", "@q", NOTHING) + flow("@q", "@s"));
+    }
+
     private static String definitions(String processes) {
-        return "<definitions xmlns='%s' xmlns:camunda='%s' xmlns:xsi='http://www.w3.org/2001/XMLSchema-instance' targetNamespace='t'><error id='error' errorCode='no'/><message id='m' name='m'/>%s</definitions>"
+        return "<definitions xmlns='%s' xmlns:camunda='%s' xmlns:xsi='http://www.w3.org/2001/XMLSchema-instance' targetNamespace='t'><error id='error' errorCode='no'/><message id='m' name='m'/><message id='computed' name='it-${text}'/>%s</definitions>"
                 .formatted(BpmnDom.MODEL, BpmnDom.EXTENSIONS, processes);
     }
 

@@ -203,7 +203,7 @@ class GatedRestTest {
                 {"workerId":"w","errorCode":"%s"}""".formatted(SECRET)), "rest.error-code");
         HttpResponse<String> uncaught =
                 call("worker", "POST", path + "/bpmnError", "{\"workerId\":\"w\",\"errorCode\":\"lost\"}");
-        assertThat(uncaught.statusCode()).isEqualTo(500);
+        assertRejected(uncaught, "value.unhandled-error");
         assertThat(uncaught.body()).doesNotContain("lost", "catch");
         assertThat(node.cases().view(FOUNDER, number).tokens()).containsExactly("pay");
         assertThat(call("worker", "POST", path + "/bpmnError", """

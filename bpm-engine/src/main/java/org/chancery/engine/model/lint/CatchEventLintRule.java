@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.model.graph.BpmnScope;
 
@@ -33,7 +34,16 @@ final class CatchEventLintRule {
         Set<String> caught = errorEnds.isEmpty() ? Set.of() : caughtTriggers(scope);
         errorEnds.stream()
                 .filter(end -> !caught.contains("error ") && triggerKeys(end).noneMatch(caught::contains))
-                .forEach(end -> report.add(end, "advice.uncaught"));
+                .forEach(end -> report.add(end, opensCases(scope) ? "unrunnable.uncaught" : "advice.uncaught"));
+    }
+
+    /** Returns whether the scope's process can run without a caller that could catch its errors. */
+    private static boolean opensCases(BpmnScope scope) {
+        return scope.owner()
+                .map(owner -> opensCases(owner.scope()))
+                .orElseGet(() -> scope.starts().stream()
+                        .anyMatch(start -> !start.definitions().isEmpty()
+                                || BpmnDom.formKey(start.element()).isPresent()));
     }
 
     private static void checkDistinct(Stream<BpmnNode> events, LintReport report) {
