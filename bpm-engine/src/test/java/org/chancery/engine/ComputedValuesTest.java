@@ -191,4 +191,24 @@ class ComputedValuesTest {
         assertThat(response.statusCode()).isEqualTo(403);
         assertThat(response.body()).contains("No path from 'check'");
     }
+
+    @ParameterizedTest
+    @CsvSource({"bonus > 0, 403", "bonus = null or bonus > 0, 204"})
+    void resultThatAWorkerOmitsIsNullOnlyWhereFeelTestsForThat(String condition, int status) throws Exception {
+        office.deploy(Map.of(
+                "tax.form",
+                FORM,
+                "bonus.bpmn",
+                MODEL.replace("process id=\"tax", "process id=\"bonus")
+                        .replace("\"it-pay\"/>", """
+    "it-pay"><extensionElements><c:properties><c:property name="workerResults" value="bonus"/>
+    </c:properties></extensionElements></serviceTask>""")
+                        .replace(
+                                ">${yearly > 0}",
+                                " xmlns:x='http://www.w3.org/2001/XMLSchema-instance' x:type='tFormalExpression' language='feel'>"
+                                        + condition)));
+        String filed = office.start("bonus", Map.of("price", 1, "income", -1));
+
+        assertThat(office.work(filed, "it-pay", "{}").statusCode()).isEqualTo(status);
+    }
 }

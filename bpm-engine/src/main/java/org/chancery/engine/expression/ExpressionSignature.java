@@ -41,6 +41,10 @@ public record ExpressionSignature(Map<String, Input> inputs, StaticType result, 
             return new Input(type, Absence.FAILS);
         }
 
+        public boolean mayBeUnset() {
+            return absence.compareTo(Absence.HANDLED) >= 0;
+        }
+
         public Input and(Input other) {
             return new Input(
                     type == StaticType.ANY ? other.type : type, Collections.max(List.of(absence, other.absence)));

@@ -14,8 +14,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.gate.ReadOnlyExpression;
 import org.chancery.engine.gate.SharedSchemaBpmnParse;
+import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.delegate.Expression;
 import org.operaton.bpm.engine.delegate.VariableScope;
+import org.operaton.bpm.engine.impl.bpmn.behavior.ParallelMultiInstanceActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
 import org.operaton.bpm.engine.impl.bpmn.parser.MessageDefinition;
 import org.operaton.bpm.engine.impl.core.variable.mapping.value.ParameterValueProvider;
@@ -57,20 +59,26 @@ final class ControlFlowBpmnParse extends SharedSchemaBpmnParse {
         super.parseRootElement();
         for (ProcessDefinitionEntity process : getProcessDefinitions()) {
             JoinSession.install(process);
-            removeTrailingPauses(process);
+            correctPauses(process);
             if (!startTimers) {
                 process.setProperty(PROPERTYNAME_START_TIMER, List.of());
             }
         }
     }
 
-    /** If a subprocess is cancelled while it pauses after its end, Operaton ends the enclosing scope instead. */
-    private static void removeTrailingPauses(ScopeImpl scope) {
+    /** If a subprocess, or an instance of a loop, is cancelled while it pauses after its end, Operaton ends the enclosing scope instead. */
+    private static void correctPauses(ScopeImpl scope) {
+        boolean mayCompleteEarly = scope.getActivityBehavior() instanceof ParallelMultiInstanceActivityBehavior loop
+                && loop.getCompletionConditionExpression() != null;
         for (ActivityImpl activity : scope.getActivities()) {
-            removeTrailingPauses(activity);
+            correctPauses(activity);
+            boolean composite = activity.getActivityBehavior() instanceof CompositeActivityBehavior;
+            if (composite) {
+                activity.addBuiltInListener(ExecutionListener.EVENTNAME_END, new PausedTokenListener(), 0);
+            }
             if (activity.isAsyncAfter()
                     && activity.getOutgoingTransitions().isEmpty()
-                    && activity.getActivityBehavior() instanceof CompositeActivityBehavior) {
+                    && (composite || mayCompleteEarly)) {
                 activity.setAsyncAfter(false);
             }
         }

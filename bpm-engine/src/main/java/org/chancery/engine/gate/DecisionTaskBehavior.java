@@ -35,6 +35,7 @@ public final class DecisionTaskBehavior extends DmnBusinessRuleTaskActivityBehav
         ExpressionScope scope = new ExpressionScope(execution);
         // Whether the result is personal must not depend on which rules are reached.
         logic.decision().evaluationOrder().forEach(step -> step.variableNames().forEach(scope::read));
+        logic.decision().inputs().keySet().forEach(name -> scope.requireSet(name, definition.getKey()));
         Instant now = ClockUtil.getCurrentTime().toInstant();
         List<DecisionOutcome> outcomes = logic.decision()
                 .evaluateWithRequirements(

@@ -70,6 +70,13 @@ public final class ExpressionScope {
         return variables.hasVariable(name) || findField(name).isPresent();
     }
 
+    /** @throws EngineException.NotPermitted if the variable is not set, not even to null */
+    public void requireSet(String name, String expression) {
+        if (read(name) == null && !has(name)) {
+            throw new EngineException.NotPermitted(NOT_SET, Map.of("expression", expression, "name", name));
+        }
+    }
+
     /** Returns the normalised value of a variable, or else of a personal field; {@code null} if neither is set. */
     public Object read(String name) {
         return values.computeIfAbsent(name, this::load);

@@ -1,7 +1,11 @@
 package org.chancery.engine.gate;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.chancery.engine.expression.ExpressionSignature;
 import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.expression.SignatureInference;
 import org.operaton.bpm.engine.ProcessEngineException;
 import org.operaton.bpm.engine.delegate.VariableScope;
 import org.operaton.bpm.engine.impl.scripting.ExecutableScript;
@@ -23,10 +27,19 @@ final class FeelScriptingEnvironment extends ScriptingEnvironment {
                     "Scripts in '" + script.getLanguage() + "' are not allowed: only FEEL is supported");
         }
         String source = inline.getScriptSource();
-        return ExpressionScope.evaluate(
-                variables,
-                source,
-                scope -> FeelExpression.parse(source)
-                        .evaluate(scope::read, OfficeZone.current(), CommandBudget.FEEL::spend));
+        return ExpressionScope.evaluate(variables, source, scope -> evaluate(source, scope));
+    }
+
+    /** An unset variable is null only if the expression expects that. */
+    private static Object evaluate(String source, ExpressionScope scope) {
+        Map<String, ExpressionSignature.Input> inputs =
+                SignatureInference.ofFeel(source).inputs();
+        Function<String, Object> variables = name -> {
+            if (inputs.containsKey(name) && !inputs.get(name).mayBeUnset()) {
+                scope.requireSet(name, source);
+            }
+            return scope.read(name);
+        };
+        return FeelExpression.parse(source).evaluate(variables, OfficeZone.current(), CommandBudget.FEEL::spend);
     }
 }

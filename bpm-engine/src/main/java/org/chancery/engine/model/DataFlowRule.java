@@ -155,7 +155,7 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed, List<
                     ? graph.findUnset(variable, Set.of(Kind.UNKNOWN, Kind.EMPTY_LOOP))
                     : Set.of();
             for (Read read : reads) {
-                boolean handled = read.input().absence().compareTo(Absence.HANDLED) >= 0;
+                boolean handled = read.input().mayBeUnset();
                 if (read.input().absence() != Absence.EXPECTED
                         && unset.contains(read.point())
                         && !graph.isWritten(variable)) {

@@ -108,14 +108,17 @@ final class DeploymentValidator {
         return separation.findings().toList();
     }
 
-    /** Returns the deployed processes that these files do not replace, and that may have a call activity. */
+    /** Returns the deployed processes that these files do not replace, and that may call one of theirs. */
     private List<ParsedDeployment.Process> findCallers(ModelRuleChecker checker) {
         return latestFiles.keySet().stream()
-                .filter(key -> files.findProcess(key).isEmpty()
-                        && new String(latestFiles.get(key).getBytes(), StandardCharsets.UTF_8)
-                                .contains("calledElement"))
+                .filter(key -> files.findProcess(key).isEmpty() && namesCheckedProcess(latestFiles.get(key)))
                 .flatMap(key -> readDeployed(checker, key).flatMap(found -> found.findProcess(key)).stream())
                 .toList();
+    }
+
+    private boolean namesCheckedProcess(ResourceEntity file) {
+        String text = new String(file.getBytes(), StandardCharsets.UTF_8);
+        return files.executableProcesses().anyMatch(process -> text.contains(process.key()));
     }
 
     /** Returns the file with the latest version of each process, by key. */

@@ -54,10 +54,8 @@ public record RestrictedExpressionEvaluator(Map<Object, Object> handlers) implem
     }
 
     private static Object read(String text, ExpressionScope scope, String name) {
+        scope.requireSet(name, text);
         Object value = scope.read(name);
-        if (value == null && !scope.has(name)) {
-            throw new EngineException.NotPermitted(ExpressionScope.NOT_SET, Map.of("expression", text, "name", name));
-        }
         CHARACTERS_READ.spend(CaseValues.toText(value).length());
         return value;
     }

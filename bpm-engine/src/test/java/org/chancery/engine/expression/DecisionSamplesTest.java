@@ -126,6 +126,8 @@ class DecisionSamplesTest {
         office.deploy(OfficeFixture.sample(7, "when-worker", "when.dmn"));
         String number = office.start("when-worker", Map.of());
 
+        assertThat(office.work(number, "it-date", "{}").body()).contains("needs the variable 'day'");
+
         assertThat(office.work(number, "it-date", "{\"day\":{\"value\":\"soon\"}}")
                         .statusCode())
                 .isBetween(400, 499);

@@ -153,7 +153,8 @@ final class RandomModel {
                         block(1),
                         withVariant(
                                 seed,
-                                dataBlock(DataConstruct.values()[(int) (seed % DataConstruct.values().length)]))));
+                                branch(() -> dataBlock(
+                                        DataConstruct.values()[(int) (seed % DataConstruct.values().length)])))));
         process(key, body);
         String facts = chance(80) ? property("publicFacts", String.join(",", publicFacts)) : "";
         files.put(key + ".bpmn", """
