@@ -50,6 +50,7 @@ final class CancellationChecker {
         activity.ifPresent(cancelled -> {
             markRemoved(cancelled);
             state.close(cancelled);
+            cancelled.childScope.ifPresent(state::discardCompensable);
             register(step, cancelled);
         });
     }
@@ -116,6 +117,7 @@ final class CancellationChecker {
         recordState.allowCancellation(scope);
         List.copyOf(scope.activities).forEach(this::markRemoved);
         state.close(scope);
+        state.discardCompensable(scope);
         if (scope.owner.isEmpty()) {
             state.end(step);
             if (!emptied) {

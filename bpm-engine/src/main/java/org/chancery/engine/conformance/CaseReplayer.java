@@ -395,6 +395,7 @@ final class CaseReplayer {
             findings.addDeviation(step, scope.node.id(), "unfinished", Map.of("open", scope.openElements()));
         }
         state.close(scope);
+        state.discardCompensable(scope);
         scope.owner.ifPresentOrElse(
                 caller -> {
                     variables.reportMissing(step);

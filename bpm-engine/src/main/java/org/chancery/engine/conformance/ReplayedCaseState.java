@@ -130,6 +130,11 @@ final class ReplayedCaseState {
         close(activity);
     }
 
+    /** Compensation reaches neither into a cancelled scope nor into a called process that has ended. */
+    void discardCompensable(ReplayScope scope) {
+        compensable.removeIf(ended -> ended.isWithin(scope));
+    }
+
     /** Finds the ended subprocess that is now compensating itself and registers it under this tag too. */
     Optional<ReplayScope> reopenForSelfCompensation(String tag, String element) {
         Optional<ReplayScope> found = compensable.stream()

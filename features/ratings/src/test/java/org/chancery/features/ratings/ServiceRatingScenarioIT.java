@@ -157,6 +157,7 @@ class ServiceRatingScenarioIT {
         assertThatThrownBy(() -> fixture.engine()
                         .cases()
                         .start(ScenarioEngineFixture.APPLICANT, ServiceRatingBundle.KEY, Map.of(), "k"))
-                .isInstanceOf(EngineException.NotFound.class);
+                .isInstanceOf(EngineException.NotPermitted.class)
+                .hasMessageContaining("case.no-start-form");
     }
 }
