@@ -121,7 +121,9 @@ public interface NotificationService {
         LATE,
         /** A decision was made, but steps remain. */
         DECIDED,
-        CLOSED
+        CLOSED,
+/** A text from the service's model. */
+NOTICE
     }
 
     /**
@@ -129,6 +131,7 @@ public interface NotificationService {
      * @param status the case's status at that time
      * @param due the deadline for the next step; empty if there is none or it is unknown
      * @param deliveries the delivery status by name of each target channel
+     * @param texts the text of a {@link Kind#NOTICE} by language tag; otherwise empty
      */
     record CaseNotification(
             String caseNumber,
@@ -139,7 +142,7 @@ public interface NotificationService {
             Instant at,
             Optional<Instant> due,
             boolean read,
-            Map<String, DeliveryStatus> deliveries) {
+            Map<String, DeliveryStatus> deliveries, Map<String, String> texts) {
 
         /** Returns an id that is stable across nodes and attempts. It has letters, digits, hyphens and one dot. */
         public String id() {

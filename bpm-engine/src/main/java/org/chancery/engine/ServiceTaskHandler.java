@@ -93,7 +93,15 @@ public interface ServiceTaskHandler {
          */
         boolean startClock(SlaPolicy policy);
 
-        /** Sets fixed deadlines on a case without a clock. They cannot be paused, extended or escalated. */
+        /** Returns whether a legal clock was started for the case. */
+boolean hasClock();
+
+Optional<Instant> statutoryDeadline();
+
+/** Returns the office's rules for counting days. */
+BusinessCalendar calendar();
+
+/** Sets fixed deadlines on a case without a clock. They cannot be paused, extended or escalated. */
         void setDeadlines(Instant promised, Instant statutory);
 
         /** Returns the registers that handlers share across cases. */

@@ -114,7 +114,7 @@ final class RecordedCase {
             }
             case "clock-started" ->
                 add(new StepEffect.ClockStarted(
-                        parseDays(transition, "promised"), parseDays(transition, "statutory"), true));
+                        parseDays(transition, "promised"), parseDays(transition, "statutory"), Optional.empty()));
             case "deadlines" -> {
                 dates = Optional.of(new StepEffect.DeadlinesSet(
                         Instant.parse(transition.fact("promised")), Instant.parse(transition.fact("statutory"))));

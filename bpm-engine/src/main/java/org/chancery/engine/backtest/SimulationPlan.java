@@ -1,5 +1,6 @@
 package org.chancery.engine.backtest;
 
+import org.chancery.engine.template.TemplateTask;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,7 +24,6 @@ import org.chancery.engine.expression.DmnDecision;
 import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessMetadata;
 import org.operaton.bpm.model.xml.ModelException;
@@ -151,7 +151,7 @@ final class SimulationPlan {
     }
 
     /** Returns the node's template, parsed as for a deployment. */
-    Optional<ElementTemplateHandler> template(ProcessNode node) {
+    Optional<TemplateTask> template(ProcessNode node) {
         return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::template);
     }
 

@@ -1,5 +1,6 @@
 package org.chancery.engine.backtest;
 
+import java.util.Optional;
 import java.time.Instant;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.SlaPolicy;
@@ -18,8 +19,8 @@ sealed interface StepEffect {
         }
     }
 
-    /** @param movable whether the clock may be paused or extended; false if started by the template */
-    record ClockStarted(SlaPolicy.Days promised, SlaPolicy.Days statutory, boolean movable) implements StepEffect {}
+    /** @param policy the pauses and extension that the template allows; empty to accept the recorded ones */
+    record ClockStarted(SlaPolicy.Days promised, SlaPolicy.Days statutory, Optional<SlaPolicy> policy) implements StepEffect {}
 
     /** Deadlines without the time limits they were derived from. */
     record DeadlinesSet(Instant promised, Instant statutory) implements StepEffect {}

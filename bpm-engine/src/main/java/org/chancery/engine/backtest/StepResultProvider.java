@@ -1,5 +1,10 @@
 package org.chancery.engine.backtest;
 
+import org.chancery.engine.template.TaskTemplates;
+import org.chancery.engine.template.SetDeadlineTask;
+import org.chancery.engine.template.SetStatusTask;
+import org.chancery.engine.template.StartClockTask;
+import org.chancery.engine.template.TemplateTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +18,6 @@ import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.backtest.StepEffect.Assigned;
 import org.chancery.engine.conformance.ProcessNode;
-import org.chancery.engine.model.ElementTemplateHandler;
 
 /** Supplies the results of users, workers and handlers in a simulation: recorded if possible, else assumed. */
 final class StepResultProvider {
@@ -98,7 +102,7 @@ final class StepResultProvider {
                 activity.isPresent()
                         ? replayEffects(node, activity.get(), now)
                         : unknownAssignments(detail.resultVariables().stream()));
-        if (ElementTemplateHandler.NAMES.contains(detail.handler())) {
+        if (TaskTemplates.find(detail.handler()).isPresent()) {
             return applyTemplate(node, activity.isPresent(), effects);
         }
         if (detail.hasJavaHandler()) {
@@ -113,20 +117,21 @@ final class StepResultProvider {
     /** @param effects the activity instance's recorded effects, if the case executed it */
     private List<StepEffect> applyTemplate(ProcessNode node, boolean wasRecorded, List<StepEffect> effects) {
         switch (result.plan.template(node).orElseThrow(() -> new UndecidedException(Reason.STUCK, node.id()))) {
-            case ElementTemplateHandler.Notify notify -> {
+            case SetStatusTask notify -> {
                 effects.removeIf(StepEffect.StatusSet.class::isInstance);
                 effects.add(new StepEffect.StatusSet(notify.status()));
             }
-            case ElementTemplateHandler.StartClock(SlaPolicy limits) -> {
+            case StartClockTask(SlaPolicy limits, boolean restart) -> {
                 effects.removeIf(StepEffect.ClockStarted.class::isInstance);
-                if (result.slaClock.runs.isEmpty()) { // reaching this step again does not restart the clock
-                    effects.addAll(0, unknownAssignments(Stream.of("calendarProvisional")));
-                    effects.add(new StepEffect.ClockStarted(limits.promised(), limits.statutory(), false));
+                if (restart || !result.slaClock.isStarted()) {
+                    effects.addAll(0, unknownAssignments(Stream.of(StartClockTask.PROVISIONAL)));
+                    effects.add(new StepEffect.ClockStarted(limits.promised(), limits.statutory(), Optional.of(limits)));
                 }
             }
-            case ElementTemplateHandler.Issue issue -> {
-                if (!wasRecorded || !originalModel.template(node).equals(Optional.of(issue))) {
-                    return unknownAssignments(Stream.of(issue.numberIn()));
+            case TemplateTask task -> {
+if (!wasRecorded || !originalModel.template(node).equals(Optional.of(task))) {
+if (task instanceof SetDeadlineTask deadline && deadline.showAs() != SetDeadlineTask.Display.NONE) { throw new UndecidedException(Reason.CLOCK, node.id()); }
+return unknownAssignments(task.outputs().keySet().stream());
                 }
             }
         }

@@ -1,5 +1,6 @@
 package org.chancery.engine.cases;
 
+import org.chancery.engine.template.TemplateTask;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,6 @@ import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService;
@@ -122,10 +122,8 @@ final class CaseFieldReader {
                 .forms(definitionId)
                 .flatMap(form -> form.fields().stream())
                 .forEach(field -> fields.putIfAbsent(field.key(), field));
-        for (ElementTemplateHandler template : new TreeMap<>(process.templates()).values()) {
-            if (template instanceof ElementTemplateHandler.Issue issue) {
-                fields.putIfAbsent(issue.numberIn(), FormField.result(issue.numberIn()));
-            }
+        for (TemplateTask template : new TreeMap<>(process.templates()).values()) {
+            template.results().forEach(name -> fields.putIfAbsent(name, FormField.result(name)));
         }
         return fields.values();
     }

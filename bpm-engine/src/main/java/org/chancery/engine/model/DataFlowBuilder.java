@@ -340,9 +340,10 @@ final class DataFlowBuilder {
         boolean opensCase = node.is("startEvent") && enclosing.size() == 1;
         Optional<FormSchema> form = BpmnDom.formKey(element).map(process.files().forms()::get);
         boolean submits = opensCase || node.is("userTask");
-        boolean code = TemplateRule.calledHandler(implementation)
+        // A misconfigured template counts as unknown code, which avoids follow-up errors.
+boolean code = TemplateRule.calledHandler(implementation)
                 .filter(name ->
-                        !name.equals(MessageDeclarations.HANDLER_NAME) && !ElementTemplateHandler.NAMES.contains(name))
+                        !name.equals(MessageDeclarations.HANDLER_NAME) && TemplateRule.tryParse(implementation).isEmpty())
                 .isPresent();
         Set<String> declared =
                 new HashSet<>(names(element, receives ? MessageDeclarations.FIELDS : ProcessMetadata.WORKER_RESULTS));
@@ -405,14 +406,10 @@ final class DataFlowBuilder {
 
     /** Adds what a template, a decision or an expression reads and sets. */
     private void addResults(Element task, VariableScopeModel variables, Point ready, Point done) {
-        ElementTemplateHandler template = TemplateRule.tryParse(task).orElse(null);
-        if (template instanceof ElementTemplateHandler.Issue issue) {
-            variables.write(done, issue.numberIn(), StaticType.STRING);
-        } else if (TemplateRule.calledHandler(task).equals(Optional.of(ElementTemplateHandler.StartClock.NAME))) {
-            variables.write(done, SlaPolicy.PROMISED_DUE, StaticType.DATE);
-            variables.write(done, SlaPolicy.STATUTORY_DUE, StaticType.DATE);
-            variables.write(done, ElementTemplateHandler.StartClock.PROVISIONAL, StaticType.BOOLEAN);
-        }
+        TemplateRule.tryParse(task).ifPresent(template -> {
+template.inputs().stream().sorted().forEach(name -> read(site(task, name), ExpressionSignature.variable(name), Input.required(StaticType.ANY), variables, ready, true));
+template.outputs().forEach((name, type) -> variables.write(done, name, type));
+});
         Optional<String> decision = BpmnDom.extension(task, "decisionRef");
         decision.or(() -> BpmnDom.extension(task, "expression")).ifPresent(text -> {
             ExpressionSignature value = decision.isPresent()

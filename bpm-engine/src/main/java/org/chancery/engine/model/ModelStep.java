@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.template.TemplateTask;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public record ModelStep(
         String reference,
         boolean multiInstance,
         Optional<Duration> target,
-        Optional<ElementTemplateHandler> template) {
+        Optional<TemplateTask> template) {
 
     /** Extension property of a step: an ISO 8601 duration in days, hours, minutes and seconds, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.template.TemplateTask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ public record ProcessMetadata(
         Optional<String> jurisdiction,
         List<String> inboxColumns,
         MessageDeclarations messaging,
-        Map<String, ElementTemplateHandler> templates,
+        Map<String, TemplateTask> templates,
         boolean exOfficio) {
 
     /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
@@ -123,7 +124,7 @@ public record ProcessMetadata(
         scope.allNodes()
                 .flatMap(node -> ModelStep.of(node, separated.contains(node.id())).stream())
                 .forEach(step -> steps.put(step.id(), step));
-        Map<String, ElementTemplateHandler> templates = new HashMap<>();
+        Map<String, TemplateTask> templates = new HashMap<>();
         steps.forEach((id, step) -> step.template().ifPresent(template -> templates.put(id, template)));
         for (var element : BpmnDom.walk(process).toList()) {
             if (element.hasAttribute("id")) {

@@ -1,5 +1,8 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.template.TaskTemplates;
+import org.chancery.engine.template.TaskTemplate;
+import java.util.stream.Collectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -32,15 +35,10 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             MessageDeclarations.FIELDS,
             MessageDeclarations.RECIPIENT,
             "legalBasis",
-            "promised",
-            "statutory",
-            "office",
-            "register",
-            "prefix",
-            "numberIn",
-            "status",
+            
             "purpose");
-    private static final List<String> ALL = Stream.of(OF_PROCESS, OF_WORKER, OTHERS)
+    private static final Set<String> OF_TEMPLATES = TaskTemplates.all().stream().flatMap(PropertyNameRule::propertyNames).collect(Collectors.toSet());
+private static final List<String> ALL = Stream.of(OF_PROCESS, OF_WORKER, OF_TEMPLATES, OTHERS)
             .flatMap(Set::stream)
             .sorted()
             .toList();
@@ -63,7 +61,11 @@ final class PropertyNameRule implements ModelRule.ElementRule {
                     OF_WORKER.contains(name) ? "model.worker-property" : "model.process-property",
                     Map.of("name", name)));
         }
-        List<String> similar = ALL.stream()
+        List<String> ofTemplate = TemplateRule.calledHandler(owner).flatMap(TaskTemplates::find).stream().flatMap(PropertyNameRule::propertyNames).toList();
+if (!ofTemplate.isEmpty() && OF_TEMPLATES.contains(name) && !ofTemplate.contains(name)) {
+return Stream.of(ModelRule.finding(file, property, "model.unknown-property", Map.of("name", name, "known", String.join(", ", ofTemplate))));
+}
+List<String> similar = ALL.stream()
                 .filter(known -> isSimilar(name.toLowerCase(Locale.ROOT), known.toLowerCase(Locale.ROOT)))
                 .toList();
         return ALL.contains(name) || worker && similar.isEmpty()
@@ -84,4 +86,6 @@ final class PropertyNameRule implements ModelRule.ElementRule {
                 || start + rest <= Math.min(name.length(), known.length())
                         && name.endsWith(known.substring(known.length() - rest));
     }
+
+private static Stream<String> propertyNames(TaskTemplate template) { return template.properties().stream().map(TaskTemplate.Property::name); }
 }

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.template.TemplateTask;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -147,7 +148,7 @@ final class PublicServiceRule implements ModelRule {
 
     private List<Effects> effectsOf(BpmnNode step) {
         return Stream.concat(
-                        TemplateRule.tryParse(step.element()).map(ElementTemplateHandler::effects).stream(),
+                        TemplateRule.tryParse(step.element()).map(TemplateTask::effects).stream(),
                         calledHandlers(step.element()).flatMap(name -> Stream.ofNullable(handlerEffects.get(name))))
                 .toList();
     }

@@ -47,10 +47,8 @@
  *       buffered until the target case waits for that message name or ends. On the receiving element,
  *       {@code messageFields} lists the accepted variables; {@code sender} is the sending case's number. A user who can
  *       enter a recipient can address any case, so the receiving model must decide which senders to trust.
- *   <li>A service task or send task may call a {@link org.chancery.engine.model.ElementTemplateHandler}, configured by
- *       extension properties: {@code ${startLegalClock}} ({@code promised} and {@code statutory} in working days,
- *       {@code office}), {@code ${issue}} ({@code register}, {@code prefix}, {@code numberIn}) or {@code ${notify}}
- *       ({@code status}). An external task with the topic {@code twin-read} needs a {@code purpose}.
+ *   <li>A service task or send task may call a {@link org.chancery.engine.template.TaskTemplate}, configured by
+ *       extension properties. An external task with the topic {@code twin-read} needs a {@code purpose}.
  *   <li>A process whose extension property {@code exOfficio} is {@code true} has no start form and no applicant tasks.
  *       The city's twin or its operators start its cases.
  *   <li>Message bundles are {@code <processKey>_en.properties} and {@code <processKey>_zh_CN.properties}, in UTF-8.

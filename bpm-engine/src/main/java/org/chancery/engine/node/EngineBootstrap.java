@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.template.TaskTemplates;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +72,6 @@ import org.chancery.engine.message.SendMessageDelegate;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.model.DeploymentGuard;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.model.InlineScriptFactory;
 import org.chancery.engine.model.MessageDeclarations;
 import org.chancery.engine.model.ModelRuleChecker;
@@ -165,7 +165,7 @@ public final class EngineBootstrap {
         Map<Object, Object> beans = new HashMap<>(Map.of(
                 MessageDeclarations.HANDLER_NAME,
                 new SendMessageDelegate(shard, CaseLifecycleListener::findCaseNumber)));
-        ElementTemplateHandler.NAMES.forEach(name -> beans.put(name, delegate(this::findTemplate)));
+        TaskTemplates.all().forEach(template -> beans.put(template.name(), delegate(this::findTemplate)));
         for (ServiceBundle service : config.services()) {
             for (Map.Entry<String, ServiceTaskHandler> handler :
                     service.handlers().entrySet()) {

@@ -1,5 +1,6 @@
 package org.chancery.engine.notification;
 
+import java.util.Map;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -40,10 +41,12 @@ record NotificationRepository(Connection connection) {
         }
     }
 
-    NotifiedState findLatest(String caseNumber) {
+    /** Ignores notices, which report no state. */
+NotifiedState findLatest(String caseNumber) {
         return Jdbc.first(
                         connection,
-                        "select * from CH_NOTIFICATION where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only",
+                        "select * from CH_NOTIFICATION where CASE_NUMBER_ = ? and TEXT_EN_ is null"
++ " order by NUMBER_ desc fetch first 1 rows only",
                         row -> new NotifiedState(
                                 row.getInt("NUMBER_"),
                                 Kind.valueOf(row.getString("KIND_")),
@@ -75,13 +78,13 @@ record NotificationRepository(Connection connection) {
                     file.number(),
                     state.number() - 1);
         }
-        Jdbc.update(
+        int number = nextNumber(file);
+Jdbc.update(
                 connection,
                 "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, PROMISED_AT_,"
                         + " STATUTORY_AT_, PAUSED_AT_, DUE_AT_, WATCH_AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 file.number(),
-                state.number(),
-                file.applicant(),
+                number, file.applicant(),
                 state.kind(),
                 state.status(),
                 at,
@@ -91,8 +94,24 @@ record NotificationRepository(Connection connection) {
                 due,
                 due.filter(date ->
                         state.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
-        for (String channel : new ContactRepository(connection).channels(file.applicant())) {
-            new NotificationOutboxRepository(connection).enqueue(file.number(), state.number(), channel, at);
+        enqueue(file, number, at);
+}
+
+/** Adds and enqueues a notice. The deadline of the previous notification stays monitored. */
+void addNotice(CaseEntity file, Map<String, String> texts, Instant at) {
+int number = nextNumber(file);
+Jdbc.update(connection, "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, TEXT_ZH_,"
++ " TEXT_EN_) values (?, ?, ?, ?, ?, ?, ?, ?)", file.number(), number, file.applicant(), Kind.NOTICE, file.status(), at, texts.get("zh-CN"), texts.get("en"));
+enqueue(file, number, at);
+}
+
+private int nextNumber(CaseEntity file) {
+return Jdbc.query(connection, "select count(*) + 1 from CH_NOTIFICATION where CASE_NUMBER_ = ?", row -> row.getInt(1), file.number()).getFirst();
+}
+
+private void enqueue(CaseEntity file, int number, Instant at) {
+for (String channel : new ContactRepository(connection).channels(file.applicant())) {
+            new NotificationOutboxRepository(connection).enqueue(file.number(), number, channel, at);
         }
     }
 
@@ -161,7 +180,8 @@ record NotificationRepository(Connection connection) {
     private CaseNotification mapRow(ResultSet row) throws SQLException {
         String caseNumber = row.getString("CASE_NUMBER_");
         int number = row.getInt("NUMBER_");
-        return new CaseNotification(
+        String english = row.getString("TEXT_EN_");
+return new CaseNotification(
                 caseNumber,
                 number,
                 row.getString("DEFINITION_ID_"),
@@ -170,6 +190,6 @@ record NotificationRepository(Connection connection) {
                 Instant.ofEpochMilli(row.getLong("AT_")),
                 Jdbc.instant(row, "DUE_AT_"),
                 Jdbc.instant(row, "READ_AT_").isPresent(),
-                new NotificationOutboxRepository(connection).deliveries(caseNumber, number));
+                new NotificationOutboxRepository(connection).deliveries(caseNumber, number), english == null ? Map.of() : Map.of("en", english, "zh-CN", row.getString("TEXT_ZH_")));
     }
 }

@@ -1,5 +1,7 @@
 package org.chancery.engine.notification;
 
+import org.chancery.engine.template.TemplateExtension;
+import org.chancery.engine.template.TaskTemplate;
 import java.time.InstantSource;
 import java.util.List;
 import org.chancery.engine.Actor;
@@ -15,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Notifies applicants of changes to their cases. */
-public final class NotificationsModule implements ServiceExtension, CaseExtension {
+public final class NotificationsModule implements ServiceExtension, CaseExtension, TemplateExtension {
 
     private static final Logger LOG = LoggerFactory.getLogger(NotificationsModule.class);
 
@@ -39,6 +41,9 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
     }
 
     @Override
+public List<TaskTemplate> taskTemplates() { return List.of(SendNoticeTask.TEMPLATE); }
+
+@Override
     public void onCaseStarted(String caseNumber, InstantSource clock) {
         Context.getCommandContext()
                 .registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));

@@ -69,14 +69,17 @@ public final class ScenarioCase {
                 .value();
     }
 
-    /** Returns the latest notification to the applicant. */
+    /** Returns the latest notification of the case's state. */
     public Optional<NotificationService.CaseNotification> latestNotification() {
+return notifications().filter(notification -> notification.kind() != NotificationService.Kind.NOTICE).max(Comparator.comparing(NotificationService.CaseNotification::number));
+}
+
+Stream<NotificationService.CaseNotification> notifications() {
         return environment
                 .service(NotificationService.class)
                 .list(ScenarioActors.APPLICANT, NotificationService.MAX_RESULTS)
                 .stream()
-                .filter(notification -> notification.caseNumber().equals(number))
-                .max(Comparator.comparing(NotificationService.CaseNotification::number));
+                .filter(notification -> notification.caseNumber().equals(number));
     }
 
     List<Task> tasks() {

@@ -58,9 +58,11 @@ public final class CaseSlaClock {
         return save(history, businessCalendar).provisional();
     }
 
-    /** Sets fixed deadlines on a case without a clock. */
+    public boolean isStarted() { return stored.flatMap(StoredClock::history).isPresent(); }
+
+/** Sets fixed deadlines on a case without a clock. */
     public void setFixedDeadlines(Instant promised, Instant statutory) {
-        if (stored.flatMap(StoredClock::history).isPresent()) {
+        if (isStarted()) {
             throw new IllegalStateException("cannot set fixed deadlines on a case that has a clock");
         }
         new CaseRepository(connection).updateDeadlines(number, promised, statutory);

@@ -1,5 +1,9 @@
 package org.chancery.console.editor;
 
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
+import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,8 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Builds the BPMN modeller's options: messages, element templates, extension properties and selectable values. */
 final class ProcessEditorOptions {
 
-    private static final JsonNode TEMPLATES = loadJson("element-templates.json");
-    private static final JsonNode PROPERTIES = loadJson("extension-properties.json");
+    private static final JsonNode TEMPLATES = ElementTemplateWriter.addTemplates(loadJson("element-templates.json") );
+    private static final JsonNode PROPERTIES = ElementTemplateWriter.addProperties(loadJson("extension-properties.json") );
     private static final Pattern CANDIDATE_GROUP = Pattern.compile(":candidateGroups=[\"']([\\w-]{1,40})[\"']");
 
     private ProcessEditorOptions() {}
@@ -28,7 +32,10 @@ final class ProcessEditorOptions {
     /** @param staffed the departments that have accounts */
     static Map<String, Object> of(ModelFiles files, Set<String> staffed, Locale language) {
         Map<String, String> messages = messagesWithPrefix("org.chancery.console.editor.process", "", language);
-        Map<String, String> statusTexts = messagesWithPrefix("org.chancery.console.messages", "status.", language);
+        for (String bundle : EngineModules.collect(EngineModule::messageBundles)) {
+for (String prefix : List.of("template.", "property.")) { messagesWithPrefix(bundle, prefix, language).forEach((key, text) -> messages.put(prefix + key, text)); }
+}
+Map<String, String> statusTexts = messagesWithPrefix("org.chancery.console.messages", "status.", language);
         Map<String, String> statuses = new LinkedHashMap<>();
         for (CaseService.Status status : CaseService.Status.values()) {
             statuses.put(status.name(), statusTexts.get(status.name()));
@@ -39,7 +46,7 @@ final class ProcessEditorOptions {
                 "processes",
                         DraftDeclarations.find(files.filterBySuffix(".bpmn").values(), "process"),
                 "departments", departments(files, staffed, language),
-                "statuses", statuses,
+                "statuses", statuses, "caseDeadlines", new TreeMap<>(Map.of("PROMISED", messages.get("own.promisedDue"), "BOTH", messages.get("own.bothDue"))),
                 "yesOrNo", new TreeMap<>(Map.of("true", messages.get("own.yes"), "false", messages.get("own.no"))));
         return Map.of(
                 "language", language.getLanguage(),
@@ -70,9 +77,9 @@ final class ProcessEditorOptions {
         return texts;
     }
 
-    private static JsonNode loadJson(String resource) {
+    private static ArrayNode loadJson(String resource) {
         try (InputStream in = ProcessEditorOptions.class.getResourceAsStream(resource)) {
-            return JsonMapper.shared().readTree(in);
+            return JsonMapper.shared().readValue(in, ArrayNode.class);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

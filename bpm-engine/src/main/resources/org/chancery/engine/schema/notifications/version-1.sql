@@ -15,6 +15,8 @@ create table CH_NOTIFICATION (
     DUE_AT_ bigint,
     WATCH_AT_ bigint,
     READ_AT_ bigint,
+    TEXT_ZH_ varchar(4000),
+    TEXT_EN_ varchar(4000),
     primary key (CASE_NUMBER_, NUMBER_)
 );
 create index CH_NOTIFICATION_APPLICANT on CH_NOTIFICATION (APPLICANT_);

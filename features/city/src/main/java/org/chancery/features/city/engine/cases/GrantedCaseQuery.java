@@ -1,5 +1,7 @@
 package org.chancery.features.city.engine.cases;
 
+import org.chancery.engine.template.IssueNumberTask;
+import org.chancery.engine.template.TemplateTask;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
@@ -9,7 +11,6 @@ import java.util.TreeMap;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.model.ElementTemplateHandler;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.city.api.CityCaseService.Grant;
@@ -43,9 +44,9 @@ record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
     private Grant toGrant(ClosedCase closed, Set<String> facts) {
         Map<String, String> texts = CaseHistoryService.findTextVariables(connection, closed.root());
         Map<String, String> issued = new TreeMap<>();
-        for (ElementTemplateHandler template :
+        for (TemplateTask template :
                 files.process(closed.definition()).templates().values()) {
-            if (template instanceof ElementTemplateHandler.Issue issue && texts.containsKey(issue.numberIn())) {
+            if (template instanceof IssueNumberTask issue && texts.containsKey(issue.numberIn())) {
                 issued.put(issue.register(), texts.get(issue.numberIn()));
             }
         }

@@ -1,0 +1,29 @@
+package org.chancery.engine.template;
+
+import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.chancery.engine.EngineModules;
+import java.util.List;
+/** The templates of the engine and of the installed modules. Thread-safe. */
+public final class TaskTemplates {
+
+    private static final List<TaskTemplate> ALL = Stream.concat(
+                    Stream.of(IssueNumberTask.TEMPLATE, SetStatusTask.TEMPLATE, StartClockTask.TEMPLATE, SetDeadlineTask.TEMPLATE),
+                    EngineModules.implementing(TemplateExtension.class).stream()
+                            .flatMap(module -> module.taskTemplates().stream()))
+            .toList();
+    private static final Map<String, TaskTemplate> BY_NAME =
+            ALL.stream().collect(Collectors.toMap(TaskTemplate::name, template -> template));
+
+    private TaskTemplates() {}
+
+    public static List<TaskTemplate> all() {
+        return ALL;
+    }
+
+    public static Optional<TaskTemplate> find(String name) {
+        return Optional.ofNullable(BY_NAME.get(name));
+    }
+}

@@ -1,0 +1,69 @@
+package org.chancery.engine.template;
+
+import java.util.function.Supplier;
+import org.chancery.engine.form.FormSchema;
+import java.util.Set;
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.engine.SlaPolicy;
+import java.util.Locale;
+import org.chancery.engine.template.TaskTemplate.Property;
+
+/**
+ * The extension properties of one task. A blank property counts as missing.
+ *
+ * @param values returns a property by name
+ * @param department supplies the department of the first user task in the same scope
+ */
+public record TemplateProperties(Function<String, Optional<String>> values, Supplier<Optional<String>> department) {
+
+    public static final String CODE = "[A-Za-z][\\w-]{0,39}";
+    public static final String VARIABLE = "[A-Za-z]\\w{0,63}";
+
+    /** A number of days and their {@linkplain SlaPolicy.Kind kind}, by default working days. */
+    public static final String PERIOD = "[1-9]\\d{0,2}( (working|calendar|rolled))?";
+
+    /** Thrown if a property is missing or invalid. The message is its name. */
+    public static final class InvalidPropertyException extends RuntimeException {
+
+        public InvalidPropertyException(String property) {
+            super(property);
+        }
+    }
+
+    public Optional<String> find(Property property) {
+        return values.apply(property.name()).map(String::strip).filter(value -> !value.isEmpty());
+    }
+
+    public String get(Property property) {
+        return find(property).orElseThrow(() -> new InvalidPropertyException(property.name()));
+    }
+
+    /** Returns the name of a variable that the task sets, and rejects those that belong to the engine. */
+    public String getTarget(Property property) {
+        String name = get(property);
+        require(
+                property,
+                !FormSchema.RESERVED.contains(name)
+                        && !Set.of(SlaPolicy.PROMISED_DUE, SlaPolicy.STATUTORY_DUE).contains(name));
+        return name;
+    }
+
+    public boolean isTrue(Property property) {
+        return find(property).filter("true"::equals).isPresent();
+    }
+
+    /** Rejects the property unless the condition holds. */
+    public void require(Property property, boolean valid) {
+        if (!valid) {
+            throw new InvalidPropertyException(property.name());
+        }
+    }
+
+    /** @param period matches {@link #PERIOD} */
+    public static SlaPolicy.Days parsePeriod(String period) {
+        String[] parts = period.toUpperCase(Locale.ROOT).split(" ");
+        return new SlaPolicy.Days(
+                Integer.parseInt(parts[0]), parts.length == 1 ? SlaPolicy.Kind.WORKING : SlaPolicy.Kind.valueOf(parts[1]));
+    }
+}
