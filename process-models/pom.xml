@@ -44,6 +44,23 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- Each directory beside this file is a service pack. -->
+        <directory>.</directory>
+        <targetPath>org/chancery/packs</targetPath>
+        <includes>
+          <include>*/*.*</include>
+          <include>*/scenarios/*.scenario</include>
+        </includes>
+        <excludes>
+          <exclude>target/**</exclude>
+        </excludes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>rules</artifactId>
   <name>Chancery :: rules</name>
-  <description>Legal clock, identifiers and decision tables of public services.</description>
+  <description>Legal clock and identifiers of public services.</description>
 
   <dependencies>
     <dependency>

@@ -66,7 +66,8 @@ install_app() {
 # Whether the build is newer than all sources, including the engine's test fixtures, which benchmarks use.
 is_built() {
   [ -f "$app_home/lib/chancery.jar" ] || return 1
-  local module sources=()
+  local module manifest sources=()
+  for manifest in "$root"/process-models/*/pack.json; do sources+=("${manifest%/*}"); done
   for module in $(list_modules .); do
     sources+=("$root/$module"/{pom.xml,src/main,src/test/java/org/chancery/engine/fixtures})
   done

@@ -1,5 +1,7 @@
 package org.chancery.engine;
 
+import java.util.regex.Pattern;
+import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
@@ -9,14 +11,16 @@ import java.util.stream.Collectors;
 import org.chancery.ledger.Sha256;
 
 /**
- * An immutable snapshot of a service's files: {@code .bpmn}, {@code .dmn}, {@code .form} and {@code .properties}, which
- * are deployed, and {@code .scenario}, which are not.
+ * An immutable snapshot of a service's files, also called its pack. All except the scenarios are deployed.
  *
  * @param texts content by file name, sorted by name
  */
 public record ModelFiles(SortedMap<String, String> texts) {
 
     public static final String SCENARIO = ".scenario";
+public static final String README = "README.md";
+
+private static final Pattern MODEL_NAME = Pattern.compile("[^.].*\\.(bpmn|dmn|form|properties|scenario)");
 
     public ModelFiles {
         texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
@@ -33,7 +37,16 @@ public record ModelFiles(SortedMap<String, String> texts) {
         return new ModelFiles(texts);
     }
 
-    /** @param suffix e.g. {@code .dmn} */
+    /** Returns whether a pack can contain a file of this name's type. */
+public static boolean isSupported(String name) { return MODEL_NAME.matcher(name).matches() || isMetadata(name); }
+
+/** Returns whether the file describes the pack, and has no effect on cases. */
+public static boolean isMetadata(String name) { return name.equals(PackManifest.FILE) || name.equals(README); }
+
+/** Returns empty if there is no valid manifest. */
+public Optional<PackManifest> manifest() { return Optional.ofNullable(texts.get(PackManifest.FILE)).flatMap(PackManifest::parse); }
+
+/** @param suffix e.g. {@code .dmn} */
     public SortedMap<String, String> filterBySuffix(String suffix) {
         SortedMap<String, String> matching = new TreeMap<>(texts);
         matching.keySet().removeIf(name -> !name.endsWith(suffix));

@@ -1,5 +1,6 @@
 package org.chancery.processes;
 
+import org.chancery.engine.PackManifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,6 +33,7 @@ public final class StarterServiceTemplate {
             throw new IllegalArgumentException("invalid service key, title or office");
         }
         Map<String, String> files = new HashMap<>();
+files.put(PackManifest.FILE, "{\n  \"process\": \"" + key + "\"\n}\n");
         for (String suffix : SUFFIXES) {
             files.put(
                     key + suffix,

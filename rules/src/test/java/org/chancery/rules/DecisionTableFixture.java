@@ -1,5 +1,9 @@
 package org.chancery.rules;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +34,7 @@ final class DecisionTableFixture {
         };
         configuration.getCustomPostDecisionTableEvaluationListeners().add(listener);
         engine = configuration.buildEngine();
-        InputStream in = DecisionTableFixture.class.getResourceAsStream("/decisions/" + file);
-        decision = engine.parseDecision(key, in);
+        try (InputStream in = Files.newInputStream(Path.of("../process-models/business-registration", file))) { decision = engine.parseDecision(key, in); } catch (IOException e) { throw new UncheckedIOException(e); }
     }
 
     List<Map<String, Object>> evaluate(Map<String, Object> facts) {

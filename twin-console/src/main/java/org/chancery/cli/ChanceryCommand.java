@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Success, or a positive verdict.",
-            "1:A negative verdict (verify, witness, audit, repair, doctor and migrate only).",
+            "1:A negative verdict (verify, witness, audit, repair, doctor, service and migrate only).",
             "2:The command could not run."
         })
 public final class ChanceryCommand {
@@ -81,7 +81,8 @@ public final class ChanceryCommand {
                 .addSubcommand(new RestoreCommand(terminal))
                 .addSubcommand(new RekeyCommand(terminal))
                 .addSubcommand(new KeysCommand(terminal))
-                .addSubcommand(new CommandLine(new MigrateCommand.Parent()).addSubcommand(new MigrateCommand(terminal)))
+                .addSubcommand(ServiceCommand.create(terminal))
+.addSubcommand(new CommandLine(new MigrateCommand.Parent()).addSubcommand(new MigrateCommand(terminal)))
                 .addSubcommand(new HelpCommand())
                 .registerConverter(LogKeyAdmin.Officer.class, KeysCommand::parseOfficer)
                 .setCaseInsensitiveEnumValuesAllowed(true)

@@ -15,7 +15,7 @@ import org.chancery.camunda7.ConversionNote;
 import org.chancery.camunda7.ProjectConverter;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.workbench.OfflineModelChecker;
+import org.chancery.engine.workbench.OfflineWorkbench;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -73,7 +73,7 @@ final class MigrateCommand implements Callable<Integer> {
         if (!converter.hasModels()) {
             throw terminal.failure("migrate.no-models", directory);
         }
-        try (OfflineModelChecker checker = new OfflineModelChecker(Clock.systemUTC())) {
+        try (OfflineWorkbench checker = new OfflineWorkbench(Clock.systemUTC())) {
             ProjectConverter.Conversion conversion = converter.convert(organisation, checker::check);
             Files.createDirectories(target);
             for (Map.Entry<String, String> file : conversion.files().texts().entrySet()) {
@@ -114,11 +114,7 @@ final class MigrateCommand implements Callable<Integer> {
     }
 
     private String describe(Finding finding) {
-        String text = new MessageBundles(MessageBundles.installed()).getTranslation(finding.code(), terminal.locale());
-        for (Map.Entry<String, Object> detail : finding.details().entrySet()) {
-            text = text.replace("{" + detail.getKey() + "}", String.valueOf(detail.getValue()));
-        }
-        return line(finding.resource(), finding.element(), text);
+        return line(finding.resource(), finding.element(), terminal.engineMessage(finding.code(), finding.details()));
     }
 
     private static String line(String file, String element, String text) {

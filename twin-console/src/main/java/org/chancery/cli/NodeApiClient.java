@@ -1,5 +1,6 @@
 package org.chancery.cli;
 
+import java.net.URLEncoder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -41,15 +42,21 @@ final class NodeApiClient {
             required = true,
             scope = ScopeType.INHERIT,
             description =
-                    "An administrator. Their API token or password is read from `CHANCERY_PASSWORD` or prompted for.")
+                    "The account to act as. Its API token or password is read from `CHANCERY_PASSWORD` or prompted for.")
     private String user;
 
     private String credentials;
     private final CliTerminal terminal;
 
-    NodeApiClient(CliTerminal terminal) {
-        this.terminal = terminal;
-    }
+    private final Duration timeout;
+
+NodeApiClient(CliTerminal terminal) { this(terminal, TIMEOUT); }
+
+NodeApiClient(CliTerminal terminal, Duration timeout) { this.terminal = terminal; this.timeout = timeout; }
+
+static String encode(String segment) { return URLEncoder.encode(segment, StandardCharsets.UTF_8); }
+
+String url(String path) { return baseUrl.replaceAll("/+$", "") + path; }
 
     /** Asks for the password on first use. */
     private String credentials() {
@@ -91,11 +98,11 @@ final class NodeApiClient {
     private JsonNode send(String path, HttpRequest.Builder request) throws InterruptedException {
         request.header("Authorization", "Basic " + credentials())
                 .header("Accept-Language", terminal.locale().toLanguageTag())
-                .timeout(TIMEOUT);
+                .timeout(timeout);
         Optional.ofNullable(terminal.environment().get("CHANCERY_NODE_TOKEN"))
                 .ifPresent(token -> request.header(NodeTokenVerifier.HEADER, token.strip()));
         try (HttpClient client = HttpClient.newHttpClient()) {
-            request.uri(URI.create(baseUrl.replaceAll("/+$", "") + path));
+            request.uri(URI.create(url(path)));
             return parse(client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray()));
         } catch (IOException | IllegalArgumentException e) {
             throw terminal.failure("client.unreachable", baseUrl, Objects.toString(e.getMessage(), e.toString()));

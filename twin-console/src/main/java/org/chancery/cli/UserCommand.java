@@ -129,7 +129,7 @@ final class UserCommand {
             @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
             @Parameters(index = "1", paramLabel = "CHANGE", description = "The id that `user list` shows.") String id)
             throws InterruptedException {
-        printResult(post(user, "changes/" + encode(id) + "/approve", Map.of()));
+        printResult(post(user, "changes/" + NodeApiClient.encode(id) + "/approve", Map.of()));
     }
 
     @Command(name = "reject", description = "Reject a pending change.")
@@ -137,7 +137,7 @@ final class UserCommand {
             @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
             @Parameters(index = "1", paramLabel = "CHANGE", description = "The id that `user list` shows.") String id)
             throws InterruptedException {
-        printResult(post(user, "changes/" + encode(id) + "/reject", Map.of()));
+        printResult(post(user, "changes/" + NodeApiClient.encode(id) + "/reject", Map.of()));
     }
 
     @Command(name = "add-token", description = "Create a token for a worker and print it.")
@@ -173,12 +173,10 @@ final class UserCommand {
     }
 
     private JsonNode post(String user, String action, Map<String, Object> body) throws InterruptedException {
-        return client.post(USERS + "/" + encode(user) + "/" + action, body);
+        return client.post(USERS + "/" + NodeApiClient.encode(user) + "/" + action, body);
     }
 
-    private static String encode(String segment) {
-        return URLEncoder.encode(segment, StandardCharsets.UTF_8);
-    }
+
 
     private void printResult(JsonNode result) {
         if (!result.hasNonNull("user")) {

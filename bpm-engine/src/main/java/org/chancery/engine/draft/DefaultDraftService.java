@@ -39,8 +39,10 @@ public record DefaultDraftService(
                 base.service(),
                 Optional.of(base),
                 title,
-                models.files(base).with(initialScenarios(base)));
-    }
+                filesWithScenarios(actor, base)); }
+
+@Override
+public ModelFiles filesWithScenarios(Actor actor, ModelRevisionRef.DeployedVersion version) { return models.files(version).with(initialScenarios(version)); }
 
     private Map<String, String> initialScenarios(ModelRevisionRef.DeployedVersion base) {
         return transactions

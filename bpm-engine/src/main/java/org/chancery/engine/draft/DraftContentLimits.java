@@ -17,7 +17,7 @@ final class DraftContentLimits {
 
     /** No directory separators, because file names are used in archives and URLs. */
     private static final Pattern FILE =
-            Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.() -]{0,119}\\.(bpmn|dmn|form|properties|scenario)");
+            Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.() -]{0,119}\\.[a-z]+");
 
     private static final Pattern SERVICE = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.-]{0,99}");
 
@@ -27,7 +27,7 @@ final class DraftContentLimits {
         requireAtMost(files.texts().size(), DraftService.MAX_FILES, "workbench.too-many-files");
         long totalBytes = 0;
         for (Map.Entry<String, String> file : files.texts().entrySet()) {
-            if (!FILE.matcher(file.getKey()).matches()) {
+            if (!FILE.matcher(file.getKey()).matches() || !ModelFiles.isSupported(file.getKey())) {
                 throw new NotPermitted("workbench.file-name", Map.of("file", file.getKey()));
             }
             int bytes = file.getValue().getBytes(StandardCharsets.UTF_8).length;

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.PackManifest;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -66,6 +67,10 @@ final class DeploymentValidator {
         findings.addAll(applyRules(List.of(new StartMessageRule(DeploymentValidator::findProcessStartedBy))));
         if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // all files were readable
             findings.addAll(checkCrossProcessSeparation());
+if (resources.containsKey(PackManifest.FILE)) {
+String manifest = new String(resources.get(PackManifest.FILE), StandardCharsets.UTF_8);
+findings.addAll(applyRules(List.of(new ManifestRule(manifest))));
+}
         }
         // Skip the engine's parser for files with lint errors; it would report the same problems differently.
         Set<String> invalid = new HashSet<>();

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.ModelFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -100,7 +101,7 @@ public final class ModelRuleChecker {
                 case "dmn" -> readModel(name, content, decisions, findings);
                 case "form" -> readForm(name, content, forms, personal, subjects, findings);
                 case "properties" -> findings.addAll(TextResourceParser.check(name, content));
-                default -> findings.add(new Finding(name, "", "model.file-type", Map.of()));
+                default -> { if (!ModelFiles.isMetadata(name)) { findings.add(new Finding(name, "", "model.file-type", Map.of())); } }
             }
         });
         return new ParsedDeployment(processes, decisions, forms, personal, handlerNames, isDeployed);

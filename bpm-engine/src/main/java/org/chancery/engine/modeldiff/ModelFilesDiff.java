@@ -112,7 +112,7 @@ public final class ModelFilesDiff {
     }
 
     private static Severity wholeFileSeverity(String file) {
-        return cosmeticIf(file.endsWith(ModelFiles.SCENARIO));
+        return cosmeticIf(file.endsWith(ModelFiles.SCENARIO) || ModelFiles.isMetadata(file));
     }
 
     /** Returns the identity used to detect renames: the model's key, or else the whole content. */
@@ -162,7 +162,7 @@ public final class ModelFilesDiff {
                         ModelDisplayNames::parseProperties,
                         new TextResourceDiff(reporter, sharedTextKeys)::compareTexts);
             case ModelFiles.SCENARIO -> new TextResourceDiff(reporter, sharedTextKeys).compareScenario(earlier, later);
-            default -> reporter.forFile().report("file", OUTCOMES);
+            default -> reporter.forFile().report("file", wholeFileSeverity(reporter.file()));
         }
     }
 

@@ -98,7 +98,7 @@ public final class DefaultScenarioService implements ScenarioService {
     }
 
     /** Finds failures that need no engine. An empty scenario proves nothing and must not pass. */
-    private static Optional<Failure> findStaticFailure(ScenarioScript scenario) {
+    static Optional<Failure> findStaticFailure(ScenarioScript scenario) {
         return scenario.parseError()
                 .or(() -> Optional.of(new ScenarioStepException("scenario.empty").toFailure(1, ""))
                         .filter(failure -> scenario.lines().isEmpty()));
@@ -109,7 +109,7 @@ public final class DefaultScenarioService implements ScenarioService {
         return inSandbox(others, subject, run -> run.execute(file, scenario), failure -> failed(file, failure));
     }
 
-    private static Result failed(String file, Failure failure) {
+    static Result failed(String file, Failure failure) {
         return new Result(file, Optional.of(failure), Coverage.NONE, 0);
     }
 
@@ -157,11 +157,7 @@ public final class DefaultScenarioService implements ScenarioService {
     }
 
     private SandboxScenarioRun.TestSubject testSubject(ModelFiles files) {
-        return new SandboxScenarioRun.TestSubject(
-                files,
-                new ScenarioCoverageAnalyzer(files),
-                ScenarioScript.findSharedDefaults(files.filterBySuffix(ModelFiles.SCENARIO)),
-                config.businessCalendar());
+        return SandboxScenarioRun.TestSubject.of(files, config.businessCalendar());
     }
 
     /** Returns the current deployments that the files do not replace. */

@@ -46,7 +46,12 @@ final class SandboxScenarioRun {
             ModelFiles files,
             ScenarioCoverageAnalyzer coverage,
             Optional<ScenarioScript.DefaultApplication> defaults,
-            Optional<BusinessCalendar> calendar) {}
+            Optional<BusinessCalendar> calendar) {
+
+static TestSubject of(ModelFiles files, Optional<BusinessCalendar> calendar) {
+return new TestSubject(files, new ScenarioCoverageAnalyzer(files), ScenarioScript.findSharedDefaults(files.filterBySuffix(ModelFiles.SCENARIO)), calendar);
+}
+}
 
     /** Returns the first process in the files, preferring one that accepts applications. */
     private String defaultService() {

@@ -1,5 +1,7 @@
 package org.chancery.perf.alerts;
 
+import org.chancery.processes.ShippedPacks;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -67,7 +69,7 @@ public final class AlertsBench {
 
     /** Evaluates a shipped table, like {@link CityCaseService#evaluateDecision}. */
     private static DecisionResult evaluateShippedTable(String decision, Map<String, Object> inputs) {
-        try (InputStream in = AlertsBench.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
+        try (InputStream in = new ByteArrayInputStream(ShippedPacks.file(decision + ".dmn"))) {
             byte[] file = in.readAllBytes();
             return new StandaloneDecisionEvaluator(
                             DmnModel.parse(file).decisions().get(decision), inputs)

@@ -1,5 +1,6 @@
 package org.chancery.perf.city;
 
+import org.chancery.processes.ShippedPacks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +24,6 @@ import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
-import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.features.city.twin.SimulationSetup;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinReadModel;
@@ -64,7 +64,7 @@ final class ClosedLoopRun implements AutoCloseable {
                 "engine-1",
                 new EngineConfig.Database.H2(directory.resolve("engine")),
                 clock.inOfficeZone(),
-                CityServiceBundles.bundles(LegalClock.china()),
+                ShippedPacks.bundlesFor("city", LegalClock.china()),
                 Map.of(),
                 true);
         engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys());

@@ -1,5 +1,6 @@
 package org.chancery.processes.registration;
 
+import org.chancery.processes.ShippedPacks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,7 +13,6 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.ServiceTaskHandler.Effects;
-import org.chancery.processes.BundledServiceFiles;
 import org.chancery.processes.LegalBusinessCalendar;
 import org.chancery.rules.LegalClock;
 
@@ -22,17 +22,7 @@ public final class BusinessRegistrationBundle {
     /** Process key. */
     public static final String KEY = "est";
 
-    private static final List<String> FORMS = Stream.concat(
-                    Stream.of("est-start", "est-supplement", "est-register", "est-review"),
-                    DepartmentBranch.ALL.stream()
-                            .flatMap(branch -> Stream.of("est-" + branch.key(), "est-" + branch.key() + "-remedy")))
-            .map(key -> key + ".form")
-            .toList();
-
-    private static final String SCENARIOS = """
-            all-rejected bank-rejects bar-has-ended barred deadlines-missed granted licence-first minor
-            name-taken name-taken-meanwhile overruled registrar-refuses supplement-not-delivered
-            supplemented supplemented-in-vain wrong-check-digit""";
+    
 
     private BusinessRegistrationBundle() {}
 
@@ -60,12 +50,7 @@ public final class BusinessRegistrationBundle {
                 Effects.settingStatus(Status.REFUSED).declareFor(new RejectRegistrationHandler()),
                 "estWithdraw",
                 Effects.settingStatus(Status.WITHDRAWN).declareFor(BusinessRegistrationBundle::withdraw));
-        return new ServiceBundle(
-                KEY,
-                resources(),
-                handlers,
-                Optional.of(new LegalBusinessCalendar(clock)),
-                BundledServiceFiles.scenariosWithDefaults(KEY, SCENARIOS));
+        return ShippedPacks.bundle(ShippedPacks.files("business-registration"), handlers, clock);
     }
 
     private static void withdraw(ServiceTaskHandler.Context context) {
@@ -73,21 +58,7 @@ public final class BusinessRegistrationBundle {
         context.setVariable("closed", true);
     }
 
-    private static Map<String, byte[]> resources() {
-        Map<String, byte[]> resources = new HashMap<>();
-        Stream.of("est.bpmn", "est_en.properties", "est_zh_CN.properties")
-                .forEach(name -> resources.put(name, read("/org/chancery/processes/est/" + name)));
-        FORMS.forEach(name -> resources.put(name, read("/org/chancery/processes/est/" + name)));
-        Stream.of("est-completeness.dmn", "est-invoice-quota.dmn")
-                .forEach(name -> resources.put(name, read("/decisions/" + name)));
-        return resources;
-    }
 
-    private static byte[] read(String resource) {
-        try (InputStream in = BusinessRegistrationBundle.class.getResourceAsStream(resource)) {
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+
+
 }

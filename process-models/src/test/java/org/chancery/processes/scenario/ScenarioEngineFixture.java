@@ -183,17 +183,12 @@ public final class ScenarioEngineFixture implements AutoCloseable {
     }
 
     /** Runs the scenarios of a service in the current Maven module as an analyst would, and asserts that all pass. */
-    public static ScenarioService.Report runShipped(Engine engine, ServiceBundle service) throws IOException {
-        try (Stream<Path> listing =
-                Files.list(Path.of("src/main/resources/org/chancery/processes", service.name(), "scenarios"))) {
-            assertThat(listing.map(file -> file.getFileName().toString()))
-                    .as("each file is shipped")
-                    .isSubsetOf(service.scenarios().keySet());
-        }
+    public static ScenarioService.Report runShipped(Engine engine, ServiceBundle service) {
+        
         ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
         ScenarioService.Report report = engine.service(ScenarioService.class).run(UngatedEngineFixture.ANALYST, files);
         assertThat(report.results())
-                .hasSameSizeAs(scenarios(service))
+                .isNotEmpty().hasSameSizeAs(scenarios(service))
                 .allSatisfy(
                         result -> assertThat(result.failure()).as(result.file()).isEmpty());
         return report;

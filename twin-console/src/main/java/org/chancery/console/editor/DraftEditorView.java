@@ -211,7 +211,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
 
     private static List<String> editableFiles(ModelFiles files) {
         return files.texts().keySet().stream()
-                .filter(file -> !file.endsWith(ModelFiles.SCENARIO))
+                .filter(file -> !file.endsWith(ModelFiles.SCENARIO) && !ModelFiles.isMetadata(file))
                 .toList();
     }
 }

@@ -1,5 +1,10 @@
 package org.chancery.console.workbench;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
+import org.chancery.engine.PackManifest;
+import org.chancery.engine.ModelFiles;
+import java.util.Set;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Comparator;
@@ -12,15 +17,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.chancery.engine.DraftService;
 
-/** An immutable set of files to be imported into a draft. */
-record ImportedFileSet(SortedMap<String, ImportedFile> files) {
+/**
+ * An immutable set of files to be imported into a draft.
+ *
+ * @param skipped the names of up to 200 archive entries that no pack can contain
+ */
+public record ImportedFileSet(SortedMap<String, ImportedFile> files, SortedSet<String> skipped) {
 
-    static final ImportedFileSet EMPTY = new ImportedFileSet(new TreeMap<>());
-
-    private static final Pattern SUPPORTED_FILE = Pattern.compile("[^.].*\\.(bpmn|dmn|form|properties|scenario)");
+    public static final ImportedFileSet EMPTY = new ImportedFileSet(new TreeMap<>(), new TreeSet<>());
 
     /** Thrown if a file cannot be imported. The message is a key without the prefix {@code workbench.import.}. */
-    static final class ImportException extends Exception {
+    public static final class ImportException extends Exception {
 
         ImportException(String key) {
             super(key);
@@ -28,11 +35,12 @@ record ImportedFileSet(SortedMap<String, ImportedFile> files) {
     }
 
     /** Returns a copy with one more file, or with all model files of an archive, ignoring its directories. */
-    ImportedFileSet with(String name, byte[] content) throws ImportException {
+    public ImportedFileSet with(String name, byte[] content) throws ImportException {
         SortedMap<String, ImportedFile> merged = new TreeMap<>(files);
-        if (name.endsWith(".zip")) {
-            merged.putAll(unpack(content));
-        } else if (SUPPORTED_FILE.matcher(baseName(name)).matches()) {
+        SortedSet<String> allSkipped = new TreeSet<>(skipped);
+if (name.endsWith(".zip")) {
+            merged.putAll(unpack(content, allSkipped));
+        } else if (ModelFiles.isSupported(baseName(name))) {
             merged.put(baseName(name), ImportedFile.of(name, content));
         } else {
             throw new ImportException("type");
@@ -42,11 +50,11 @@ record ImportedFileSet(SortedMap<String, ImportedFile> files) {
         if (size > DraftService.MAX_TOTAL_BYTES || merged.size() > DraftService.MAX_FILES) {
             throw new ImportException("too-large");
         }
-        return new ImportedFileSet(merged);
+        return new ImportedFileSet(merged, allSkipped);
     }
 
     /** Skipped entries count towards the size limit, since they are also decompressed. */
-    private static Map<String, ImportedFile> unpack(byte[] archive) throws ImportException {
+    private static Map<String, ImportedFile> unpack(byte[] archive, Set<String> skipped) throws ImportException {
         Map<String, ImportedFile> found = new TreeMap<>();
         int remaining = DraftService.MAX_TOTAL_BYTES;
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
@@ -57,7 +65,9 @@ record ImportedFileSet(SortedMap<String, ImportedFile> files) {
                     throw new ImportException("too-large");
                 }
                 String name = baseName(entry.getName());
-                if (SUPPORTED_FILE.matcher(name).matches() && found.put(name, ImportedFile.of(name, content)) != null) {
+                if (!ModelFiles.isSupported(name) || name.equals(ModelFiles.README) && found.containsKey(name)) {
+if (name.matches("[^.].{0,254}") && skipped.size() < DraftService.MAX_FILES) { skipped.add(name); }
+} else if ( found.put(name, ImportedFile.of(name, content)) != null) {
                     throw new ImportException("twice");
                 }
             }
@@ -74,14 +84,17 @@ record ImportedFileSet(SortedMap<String, ImportedFile> files) {
         return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
     }
 
-    Map<String, String> texts() {
+    public Map<String, String> texts() {
         Map<String, String> texts = new TreeMap<>();
         files.forEach((name, file) -> texts.put(name, file.text()));
         return texts;
     }
 
-    /** Returns the main process's key: the first with a start form, else the first executable one, else the first. */
-    Optional<String> serviceKey() {
+    /** Returns the key of the main process. */
+public Optional<String> serviceKey() { return ModelFiles.of(texts()).manifest().map(PackManifest::process).or(this::guessServiceKey); }
+
+/** Returns the first process with a start form, else the first executable one, else the first. */
+private Optional<String> guessServiceKey() {
         return files.values().stream()
                 .flatMap(file -> file.processes().stream())
                 .min(Comparator.comparing((ImportedFile.ProcessInfo process) -> !process.hasStartForm())

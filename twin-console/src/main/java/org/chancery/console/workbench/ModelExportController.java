@@ -28,7 +28,6 @@ import org.springframework.web.bind.annotation.RestController;
 @PermitAll
 class ModelExportController {
 
-    private static final LocalDateTime FIXED_TIMESTAMP = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final Engine engine;
 
@@ -61,20 +60,7 @@ class ModelExportController {
                                 .filename(name + ".zip", StandardCharsets.UTF_8)
                                 .build()
                                 .toString())
-                .body(zip(files));
+                .body(PackArchiveWriter.zip(files));
     }
 
-    static byte[] zip(ModelFiles files) throws IOException {
-        ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(archive)) {
-            for (Map.Entry<String, String> file : files.texts().entrySet()) {
-                // Files deployed over REST may have any path as their name; prevent path traversal.
-                ZipEntry entry = new ZipEntry(file.getKey().replaceAll("[/\\\\:]", "_"));
-                entry.setTimeLocal(FIXED_TIMESTAMP);
-                zip.putNextEntry(entry);
-                zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
-            }
-        }
-        return archive.toByteArray();
-    }
 }

@@ -20,7 +20,7 @@ class ModelFilePicker extends Div {
     ModelFilePicker() {
         addClassName("file-choice");
         Upload upload = new Upload(new ModelUploadHandler(this::addFile, () -> showError(text("too-large"))));
-        upload.setAcceptedFileTypes(".bpmn", ".dmn", ".form", ".properties", ".scenario", ".zip");
+        upload.setAcceptedFileTypes(".bpmn", ".dmn", ".form", ".properties", ".scenario", ".json", ".md", ".zip");
         upload.setMaxFileSize(DraftService.MAX_TOTAL_BYTES);
         upload.setI18n(i18n());
         upload.addFileRejectedListener(rejected -> showError(rejected.getErrorMessage()));
@@ -56,6 +56,7 @@ class ModelFilePicker extends Div {
                             item.add(new Span(" " + getTranslation("workbench.import." + note.code(), note.detail()))));
             fileList.add(item);
         });
+imported.skipped().forEach(file -> fileList.add(new ListItem(new Code(file), new Span(" " + text("skipped")))));
     }
 
     private void showError(String message) {

@@ -105,7 +105,7 @@ class CaseStepFormatterTest {
 
     private static byte[] decision() {
         try {
-            return resource("/decisions/est-completeness.dmn");
+            return resource("/org/chancery/packs/business-registration/est-completeness.dmn");
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

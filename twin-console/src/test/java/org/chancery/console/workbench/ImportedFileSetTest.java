@@ -23,7 +23,7 @@ class ImportedFileSetTest {
 
     @Test
     void exportRoundTrips() throws Exception {
-        ImportedFileSet back = ImportedFileSet.EMPTY.with("stall.zip", ModelExportController.zip(STALL));
+        ImportedFileSet back = ImportedFileSet.EMPTY.with("stall.zip", PackArchiveWriter.zip(STALL));
 
         assertThat(back.texts()).isEqualTo(STALL.texts());
         assertThat(back.files().values()).flatMap(ImportedFile::notes).isEmpty();

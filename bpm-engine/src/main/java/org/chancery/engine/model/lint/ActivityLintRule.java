@@ -22,7 +22,7 @@ final class ActivityLintRule {
         for (BpmnNode node : scope.nodes()) {
             if (AUTOMATED_TASKS.contains(node.kind()) && !hasImplementation(node.element())) {
                 report.add(node, "unrunnable.no-implementation");
-            } else if (node.is("task") || node.is("manualTask")) {
+            } else if (node.is("task") && !setsVariables(node) || node.is("manualTask")) {
                 report.add(node, "advice.passed-through");
             } else if (node.is("adHocSubProcess")) {
                 report.add(node, "unrunnable.ad-hoc");
@@ -72,4 +72,6 @@ final class ActivityLintRule {
             report.add(association, "bpmn.data-sources");
         }
     }
+
+private static boolean setsVariables(BpmnNode task) { return BpmnDom.walk(task.element()).anyMatch(part -> BpmnDom.isExtension(part, "outputParameter")); }
 }

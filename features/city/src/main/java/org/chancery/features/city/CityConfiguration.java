@@ -1,5 +1,6 @@
 package org.chancery.features.city;
 
+import org.chancery.processes.ShippedPacks;
 import java.time.Clock;
 import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectory;
@@ -12,7 +13,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.UserAccount;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.console.households.HouseholdErasureSource;
-import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.SimulationSetup;
@@ -52,7 +52,7 @@ class CityConfiguration {
 
     @Bean
     static ServiceBundleProvider cityServices() {
-        return CityServiceBundles::bundles;
+        return clock -> ShippedPacks.bundlesFor("city", clock);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.ShippedPacks;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
@@ -24,7 +25,7 @@ record RatingsConsoleModule(Engine engine, ErrorMessages errors, ModelTextCache 
     /** Static, because the engine needs it before this module can be created. */
     @Bean
     static ServiceBundleProvider ratingFollowUpService() {
-        return clock -> List.of(ServiceRatingBundle.bundle(clock));
+        return clock -> ShippedPacks.bundlesFor("ratings", clock);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.ShippedPacks;
 import org.chancery.engine.ModelFiles;
 import org.chancery.processes.comparison.ModelDiffPropertyTest;
 import org.chancery.rules.TestCalendar;
@@ -9,6 +10,6 @@ class FollowUpModelDiffTest extends ModelDiffPropertyTest {
     @Override
     protected ModelFiles shipped() {
         return ModelFiles.read(
-                ServiceRatingBundle.bundle(TestCalendar.legalClock()).resources());
+                ShippedPacks.bundlesFor("ratings", TestCalendar.legalClock()).getFirst().resources());
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class FollowUpRestartIT {
         MovableClock clock = new MovableClock(Instant.parse("2026-10-12T01:00:00Z"));
         LegalClock legal = TestCalendar.legalClock();
         List<ServiceBundle> services =
-                List.of(BusinessRegistrationBundle.bundle(legal), ServiceRatingBundle.bundle(legal));
+                List.of(BusinessRegistrationBundle.bundle(legal), ShippedPacks.bundlesFor("ratings", legal).getFirst());
         try (var fixture =
                 new ScenarioEngineFixture(data, clock, services, BusinessRegistrationChecks.all(clock, legal))) {
             fixture.startScenario(Set.of());

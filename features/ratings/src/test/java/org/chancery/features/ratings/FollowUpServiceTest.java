@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +39,7 @@ class FollowUpServiceTest {
     private static final Actor ANALYST = UngatedEngineFixture.ANALYST;
     private static final LegalClock LEGAL = TestCalendar.legalClock();
     private static final ServiceBundle REGISTRATION = BusinessRegistrationBundle.bundle(LEGAL);
-    private static final ServiceBundle FOLLOW_UP = ServiceRatingBundle.bundle(LEGAL);
+    private static final ServiceBundle FOLLOW_UP = ShippedPacks.bundlesFor("ratings", LEGAL).getFirst();
 
     private static Engine start(ServiceBundle... services) {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
@@ -65,7 +66,7 @@ class FollowUpServiceTest {
                             .reached()
                             .parts())
                     .extracting(ScenarioService.Part::file)
-                    .containsOnly("evl.bpmn", "evl-screening.dmn");
+                    .containsOnly("evl.bpmn", "evl-screening.dmn", "evl-lateness.dmn");
             assertThat(errors(engine, ModelFiles.read(REGISTRATION.resources())))
                     .isEmpty();
         }

@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.CLUSTER)
 class ServiceRatingScenarioIT {
 
-    private static final ServiceBundle RATING_SERVICE = ServiceRatingBundle.bundle(TestCalendar.legalClock());
+    private static final ServiceBundle RATING_SERVICE = ShippedPacks.bundlesFor("ratings", TestCalendar.legalClock()).getFirst();
 
     @TempDir
     static Path data;
@@ -156,7 +157,7 @@ class ServiceRatingScenarioIT {
                 .containsExactly(BusinessRegistrationBundle.KEY);
         assertThatThrownBy(() -> fixture.engine()
                         .cases()
-                        .start(ScenarioEngineFixture.APPLICANT, ServiceRatingBundle.KEY, Map.of(), "k"))
+                        .start(ScenarioEngineFixture.APPLICANT, RatingService.FOLLOW_UP, Map.of(), "k"))
                 .isInstanceOf(EngineException.NotPermitted.class)
                 .hasMessageContaining("case.no-start-form");
     }

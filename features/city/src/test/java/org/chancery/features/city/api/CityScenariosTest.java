@@ -1,5 +1,6 @@
 package org.chancery.features.city.api;
 
+import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,7 +19,6 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.TestCalendar;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class CityScenariosTest {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
-    private static final List<ServiceBundle> SERVICES = CityServiceBundles.bundles(TestCalendar.legalClock());
+    private static final List<ServiceBundle> SERVICES = ShippedPacks.bundlesFor("city", TestCalendar.legalClock());
 
     private static Engine engine;
 

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin;
 
+import org.chancery.processes.ShippedPacks;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.node.ShardedEngine;
-import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.features.city.twin.ingest.FakeRoadsideGateway;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -68,7 +68,7 @@ final class CityClusterFixture implements AutoCloseable {
                         data.getFileName().toString(),
                         database,
                         clock,
-                        CityServiceBundles.bundles(TestCalendar.legalClock()),
+                        ShippedPacks.bundlesFor("city", TestCalendar.legalClock()),
                         Map.of(),
                         true)
                 .withDataDirectory(data.resolve("engine"));

@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin;
 
+import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ import org.chancery.features.city.api.AlertService;
 import org.chancery.features.city.api.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
-import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.rules.TestCalendar;
@@ -63,7 +63,7 @@ final class ClosedLoopCityFixture implements AutoCloseable {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 clock,
-                CityServiceBundles.bundles(TestCalendar.legalClock()),
+                ShippedPacks.bundlesFor("city", TestCalendar.legalClock()),
                 Map.of(),
                 true);
         engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore());

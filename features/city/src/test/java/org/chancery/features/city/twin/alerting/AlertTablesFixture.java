@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin.alerting;
 
+import org.chancery.processes.ShippedPacks;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +35,7 @@ final class AlertTablesFixture {
     }
 
     static String file(String decision) {
-        try (InputStream in = AlertTablesFixture.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
+        try (InputStream in = new ByteArrayInputStream(ShippedPacks.file(decision + ".dmn"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

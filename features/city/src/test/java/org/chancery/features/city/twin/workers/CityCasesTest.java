@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.workers;
 
+import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.features.city.twin.workers.CityJobFixture.CORRIDOR;
@@ -30,7 +31,6 @@ import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Effect;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.api.CityServices;
-import org.chancery.features.city.models.CityServiceBundles;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.CityEntity;
@@ -71,7 +71,7 @@ class CityCasesTest {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 clock,
-                CityServiceBundles.bundles(TestCalendar.legalClock()),
+                ShippedPacks.bundlesFor("city", TestCalendar.legalClock()),
                 Map.of(),
                 false);
         engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());

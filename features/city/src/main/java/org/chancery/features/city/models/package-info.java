@@ -1,2 +1,0 @@
-/** The city's public services. */
-package org.chancery.features.city.models;
