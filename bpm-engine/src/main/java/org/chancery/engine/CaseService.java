@@ -100,7 +100,9 @@ public interface CaseService {
         REFUSED,
         WITHDRAWN,
         /** Cut short by a terminate end event or an interrupting event, without a decision. */
-        TERMINATED
+        TERMINATED,
+/** Ran to its end, but the model did not state an outcome. */
+COMPLETED
     }
 
     /**

@@ -1,5 +1,9 @@
 package org.chancery.engine;
 
+import java.util.Optional;
+import java.util.List;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
@@ -149,6 +153,17 @@ class ComputedValuesTest {
     }
 
     @Test
+void applicantSeesAComputedResultButAnAuditorDoesNot() {
+String result = "{\"type\":\"number\",\"key\":\"yearly\",\"readonly\":true,\"properties\":{\"result\":\"true\"}},";
+office.deploy(Map.of("shown.bpmn", MODEL.replace("process id=\"tax", "process id=\"shown"), "tax.form", FORM.replace("[", "[" + result)));
+String filed = office.start("shown", Map.of("price", 1, "income", "10.10"));
+Actor auditor = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
+
+assertThat(List.of(UngatedEngineFixture.FOUNDER, auditor)).map(reader -> office.node.cases().view(reader, filed).fields().getFirst().value())
+.containsExactly(Optional.of("121.2"), Optional.empty());
+}
+
+@Test
     void entitledWitnessLeavesNoPrivateStepUnchecked() {
         ConformanceReport report = EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.clock);
 

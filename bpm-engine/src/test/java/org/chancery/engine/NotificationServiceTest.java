@@ -92,7 +92,7 @@ class NotificationServiceTest {
         assertThat(notifications.list(applicant, 10))
                 .extracting(CaseNotification::kind, CaseNotification::status)
                 .containsExactly(
-                        tuple(Kind.CLOSED, CaseService.Status.GRANTED),
+                        tuple(Kind.CLOSED, CaseService.Status.COMPLETED),
                         tuple(Kind.CONTINUED, CaseService.Status.OPEN),
                         tuple(Kind.ASKED, CaseService.Status.SUPPLEMENT_ASKED),
                         tuple(Kind.RECEIVED, CaseService.Status.OPEN));

@@ -73,9 +73,7 @@ final class AuditReportPrinter {
     void printConformance(ConformanceReport report) {
         printLine("judged", report.entries(), report.cases(), report.ended(), report.conformant());
         printLine("judged.rate", report.rate() / 10 + "." + report.rate() % 10);
-        if (report.withheld() > 0) {
-            printLine("judged.withheld", report.withheld());
-        }
+        printLine("judged.withheld", report.withheld());
         for (ConformanceReport.Kind kind : ConformanceReport.Kind.values()) {
             printLine("judged." + kind.name(), report.count(kind));
             report.findings().stream()

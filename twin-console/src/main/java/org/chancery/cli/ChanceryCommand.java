@@ -1,5 +1,6 @@
 package org.chancery.cli;
 
+import java.util.Set;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -109,9 +110,9 @@ public final class ChanceryCommand {
     }
 
     private int execute(ParseResult parsed) {
-        if (selected(parsed) instanceof WitnessCommand) {
-            // must precede any logging: the witness prints its own status messages
-            System.setProperty("logback.configurationFile", "witness-logback.xml");
+        if (parsed.hasSubcommand() && Set.of("witness", "migrate", "service").contains(parsed.subcommand().commandSpec().name())) {
+            // must precede any logging: these commands print their own status messages
+            System.setProperty("logback.configurationFile", "quiet-logback.xml");
         }
         try {
             return new CommandLine.RunLast().execute(parsed);

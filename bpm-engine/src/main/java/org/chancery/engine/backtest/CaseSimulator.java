@@ -334,12 +334,12 @@ final class CaseSimulator {
         scheduler.reschedule(SlaPolicy.STATUTORY_DUE, dates.statutory());
     }
 
-    /** Ends the case. If the model set no outcome, only a regular end counts as granted. */
+    /** Ends the case. If the model set no outcome, only a regular end counts as completed. */
     private void end(ProcessNode last) {
         root.remove();
         outcome.ended = Optional.of(scheduler.now());
         if (!new StepEffect.StatusSet(outcome.status).isOutcome()) {
-            outcome.status = plan.model().isRegularEnd(last) ? Status.GRANTED : Status.TERMINATED;
+            outcome.status = plan.model().isRegularEnd(last) ? Status.COMPLETED : Status.TERMINATED;
         }
     }
 }

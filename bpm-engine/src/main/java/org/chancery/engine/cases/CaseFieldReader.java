@@ -1,5 +1,6 @@
 package org.chancery.engine.cases;
 
+import org.chancery.engine.EngineException;
 import org.chancery.engine.template.TemplateTask;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -71,8 +72,7 @@ final class CaseFieldReader {
                     "en", english.getOrDefault(key, field.label()));
             if (personal.containsKey(field.key())) {
                 fields.addAll(toFields(field.key(), labels, personal.get(field.key()), visibility));
-            } else if (variables.get(field.key()) instanceof PersonalValue.Encrypted) {
-                fields.add(new Field(field.key(), labels, Optional.empty(), Field.State.HIDDEN));
+            } else if (variables.get(field.key()) instanceof PersonalValue.Encrypted computed) { fields.add(toField(field, labels, computed, visibility));
             } else if (variables.get(field.key()) != null) {
                 String value = CaseValues.toText(variables.get(field.key()));
                 fields.add(new Field(field.key(), labels, Optional.of(value), Field.State.SHOWN));
@@ -115,7 +115,18 @@ final class CaseFieldReader {
                 : new Field(name, labels, Optional.empty(), Field.State.HIDDEN);
     }
 
-    private Iterable<FormField> formFields(String definitionId) {
+    /** Shows a value that was computed from personal data to those who may read a personal field of its name. */
+private static Field toField(FormField field, Map<String, String> labels, PersonalValue.Encrypted computed, Visibility visibility) {
+try {
+Optional<String> text = PersonalValue.Store.current().filter(store -> field.personal() && visibility.canReadPersonal(field.key()))
+.map(store -> Optional.ofNullable(store.decrypt(computed).value()).map(CaseValues::toText).orElse(""));
+return new Field(field.key(), labels, text, text.isPresent() ? Field.State.SHOWN : Field.State.HIDDEN);
+} catch (EngineException.NotPermitted erased) {
+return new Field(field.key(), labels, Optional.empty(), Field.State.ERASED);
+}
+}
+
+private Iterable<FormField> formFields(String definitionId) {
         ProcessMetadata process = models.files().process(definitionId);
         Map<String, FormField> fields = new LinkedHashMap<>();
         models.files()

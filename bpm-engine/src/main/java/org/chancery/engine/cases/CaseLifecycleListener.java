@@ -62,7 +62,7 @@ public final class CaseLifecycleListener implements ExecutionListener {
         }
     }
 
-    /** Returns the final status. Without an explicit outcome, only a case that ran to a regular end is granted. */
+    /** Returns the final status. A case is granted only if its model says so. */
     private static Status endStatus(CaseEntity caseEntity, ExecutionEntity instance) {
         boolean hasOutcome = caseEntity.status() != Status.OPEN && caseEntity.status() != Status.SUPPLEMENT_ASKED;
         if (hasOutcome) {
@@ -71,7 +71,7 @@ public final class CaseLifecycleListener implements ExecutionListener {
         if (instance.getDeleteReason() != null) {
             return Status.WITHDRAWN;
         }
-        return isRegularEnd(instance.getActivity()) ? Status.GRANTED : Status.TERMINATED;
+        return isRegularEnd(instance.getActivity()) ? Status.COMPLETED : Status.TERMINATED;
     }
 
     /** Returns whether the last step aborts nothing, and a path without an interrupting event leads to it. */

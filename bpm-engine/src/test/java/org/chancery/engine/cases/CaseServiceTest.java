@@ -78,7 +78,7 @@ class CaseServiceTest {
         fixture.tasks().complete(TAX_ZHAO, fixture.task(TAX_ZHAO, number), Map.of("quota", 25));
 
         view = fixture.cases().view(FOUNDER, number);
-        assertThat(view.summary().status()).isEqualTo(Status.GRANTED);
+        assertThat(view.summary().status()).isEqualTo(Status.COMPLETED);
         assertThat(view.summary().ended()).isPresent();
         assertThat(view.tokens()).isEmpty();
         assertThat(view.fields())

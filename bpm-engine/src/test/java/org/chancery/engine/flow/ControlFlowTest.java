@@ -120,7 +120,7 @@ class ControlFlowTest {
         for (String number :
                 List.of(office.start("calls-msg", Map.of()), start(9, "calls-key", "\"child\"", "\"child-msg\""))) {
             message("it-answer", number);
-            assertThat(finish(number)).isEqualTo(Status.GRANTED);
+            assertThat(finish(number)).isEqualTo(Status.COMPLETED);
         }
     }
 
@@ -242,7 +242,7 @@ class ControlFlowTest {
         String number = start(11, "or-join");
         work(number, "it-a");
         fail(number, "it-b");
-        assertThat(finish(number, "it-c")).isEqualTo(Status.GRANTED);
+        assertThat(finish(number, "it-c")).isEqualTo(Status.COMPLETED);
         assertThat(forged(number, record -> record.replaceAll(",\\{\"element\":\"meet\",\"flows\".*}]", "]")))
                 .contains("not-continued");
     }
@@ -295,7 +295,7 @@ class ControlFlowTest {
         work(withdrawn, "it-a");
         message("it-withdraw", withdrawn);
         assertThat(finish(withdrawn, "it-tidy")).isEqualTo(Status.TERMINATED);
-        assertThat(finish(office.start("interrupt", Map.of()), "it-a", "it-b")).isEqualTo(Status.GRANTED);
+        assertThat(finish(office.start("interrupt", Map.of()), "it-a", "it-b")).isEqualTo(Status.COMPLETED);
         String expired = start(7, "at-nine", "\"false\"", "\"true\"", "2027-03-01", "2020-03-01");
         runJobs(expired, 1);
         assertThat(finish(expired)).isEqualTo(Status.TERMINATED);

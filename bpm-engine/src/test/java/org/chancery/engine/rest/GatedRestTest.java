@@ -239,7 +239,7 @@ class GatedRestTest {
         }
         assertThat(call("worker", "POST", path + "/complete", """
                 {"workerId":"w","variables":{"paid":{"value":true}}}""").statusCode()).isEqualTo(204);
-        assertThat(node.cases().view(FOUNDER, number).summary().status()).isEqualTo(Status.GRANTED);
+        assertThat(node.cases().view(FOUNDER, number).summary().status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test

@@ -72,7 +72,7 @@ class WorkerTopicsTest {
                         .view(UngatedEngineFixture.FOUNDER, number)
                         .summary()
                         .status())
-                .isEqualTo(Status.GRANTED);
+                .isEqualTo(Status.COMPLETED);
     }
 
     @Test

@@ -28,7 +28,6 @@ class TwinArchitectureTest {
                             "..city",
                             "..city.console..",
                             "..city.engine..",
-                            "..city.models",
                             "org.operaton..",
                             "org.springframework..",
                             "com.vaadin..")
