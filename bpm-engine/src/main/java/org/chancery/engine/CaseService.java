@@ -101,8 +101,8 @@ public interface CaseService {
         WITHDRAWN,
         /** Cut short by a terminate end event or an interrupting event, without a decision. */
         TERMINATED,
-/** Ran to its end, but the model did not state an outcome. */
-COMPLETED
+        /** Ran to its end, but the model did not state an outcome. */
+        COMPLETED
     }
 
     /**

@@ -148,10 +148,12 @@ public interface DraftService {
     ModelFiles files(Actor actor, ModelRevisionRef revision);
 
     /** Returns the files of a version with the most recently released or bundled scenarios. */
-@Permission(roles = {ANALYST, ADMINISTRATOR, AUDITOR}, denial = "workbench.analysts-only")
-ModelFiles filesWithScenarios(Actor actor, ModelRevisionRef.DeployedVersion version);
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
+    ModelFiles filesWithScenarios(Actor actor, ModelRevisionRef.DeployedVersion version);
 
-/**
+    /**
      * Returns the files of a draft's base version plus its initial scenarios, so that removing a scenario shows up as a
      * change. Empty for a new service.
      */

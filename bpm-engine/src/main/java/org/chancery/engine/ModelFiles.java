@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
-import java.util.regex.Pattern;
-import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.ledger.Sha256;
 
@@ -18,9 +18,9 @@ import org.chancery.ledger.Sha256;
 public record ModelFiles(SortedMap<String, String> texts) {
 
     public static final String SCENARIO = ".scenario";
-public static final String README = "README.md";
+    public static final String README = "README.md";
 
-private static final Pattern MODEL_NAME = Pattern.compile("[^.].*\\.(bpmn|dmn|form|properties|scenario)");
+    private static final Pattern MODEL_NAME = Pattern.compile("[^.].*\\.(bpmn|dmn|form|properties|scenario)");
 
     public ModelFiles {
         texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
@@ -38,15 +38,21 @@ private static final Pattern MODEL_NAME = Pattern.compile("[^.].*\\.(bpmn|dmn|fo
     }
 
     /** Returns whether a pack can contain a file of this name's type. */
-public static boolean isSupported(String name) { return MODEL_NAME.matcher(name).matches() || isMetadata(name); }
+    public static boolean isSupported(String name) {
+        return MODEL_NAME.matcher(name).matches() || isMetadata(name);
+    }
 
-/** Returns whether the file describes the pack, and has no effect on cases. */
-public static boolean isMetadata(String name) { return name.equals(PackManifest.FILE) || name.equals(README); }
+    /** Returns whether the file describes the pack, and has no effect on cases. */
+    public static boolean isMetadata(String name) {
+        return name.equals(PackManifest.FILE) || name.equals(README);
+    }
 
-/** Returns empty if there is no valid manifest. */
-public Optional<PackManifest> manifest() { return Optional.ofNullable(texts.get(PackManifest.FILE)).flatMap(PackManifest::parse); }
+    /** Returns empty if there is no valid manifest. */
+    public Optional<PackManifest> manifest() {
+        return Optional.ofNullable(texts.get(PackManifest.FILE)).flatMap(PackManifest::parse);
+    }
 
-/** @param suffix e.g. {@code .dmn} */
+    /** @param suffix e.g. {@code .dmn} */
     public SortedMap<String, String> filterBySuffix(String suffix) {
         SortedMap<String, String> matching = new TreeMap<>(texts);
         matching.keySet().removeIf(name -> !name.endsWith(suffix));

@@ -122,8 +122,8 @@ public interface NotificationService {
         /** A decision was made, but steps remain. */
         DECIDED,
         CLOSED,
-/** A text from the service's model. */
-NOTICE
+        /** A text from the service's model. */
+        NOTICE
     }
 
     /**
@@ -142,7 +142,8 @@ NOTICE
             Instant at,
             Optional<Instant> due,
             boolean read,
-            Map<String, DeliveryStatus> deliveries, Map<String, String> texts) {
+            Map<String, DeliveryStatus> deliveries,
+            Map<String, String> texts) {
 
         /** Returns an id that is stable across nodes and attempts. It has letters, digits, hyphens and one dot. */
         public String id() {

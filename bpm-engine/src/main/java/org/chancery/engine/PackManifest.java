@@ -1,11 +1,11 @@
 package org.chancery.engine;
 
-import java.util.List;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.json.JsonCodec;
-import com.fasterxml.jackson.databind.JsonNode;
 
 /**
  * The optional file {@code pack.json} of a service.
@@ -31,9 +31,13 @@ public record PackManifest(String process, List<String> modules, List<String> se
         }
         JsonNode modules = json.path("modules");
         JsonNode services = json.path("services");
-        boolean valid = json.path("process").isTextual() && isNameList(modules) && isNameList(services)
+        boolean valid = json.path("process").isTextual()
+                && isNameList(modules)
+                && isNameList(services)
                 && json.propertyStream().allMatch(member -> MEMBERS.contains(member.getKey()));
-        return valid ? Optional.of(new PackManifest(json.path("process").asText(), names(modules), names(services))) : Optional.empty();
+        return valid
+                ? Optional.of(new PackManifest(json.path("process").asText(), names(modules), names(services)))
+                : Optional.empty();
     }
 
     private static boolean isNameList(JsonNode list) {

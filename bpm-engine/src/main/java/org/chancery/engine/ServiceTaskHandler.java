@@ -94,14 +94,14 @@ public interface ServiceTaskHandler {
         boolean startClock(SlaPolicy policy);
 
         /** Returns whether a legal clock was started for the case. */
-boolean hasClock();
+        boolean hasClock();
 
-Optional<Instant> statutoryDeadline();
+        Optional<Instant> statutoryDeadline();
 
-/** Returns the office's rules for counting days. */
-BusinessCalendar calendar();
+        /** Returns the office's rules for counting days. */
+        BusinessCalendar calendar();
 
-/** Sets fixed deadlines on a case without a clock. They cannot be paused, extended or escalated. */
+        /** Sets fixed deadlines on a case without a clock. They cannot be paused, extended or escalated. */
         void setDeadlines(Instant promised, Instant statutory);
 
         /** Returns the registers that handlers share across cases. */

@@ -1,17 +1,17 @@
 package org.chancery.engine;
 
-import java.util.Optional;
-import java.util.List;
-import org.chancery.engine.cases.UngatedEngineFixture;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.gate.PersonalValue;
@@ -153,17 +153,28 @@ class ComputedValuesTest {
     }
 
     @Test
-void applicantSeesAComputedResultButAnAuditorDoesNot() {
-String result = "{\"type\":\"number\",\"key\":\"yearly\",\"readonly\":true,\"properties\":{\"result\":\"true\"}},";
-office.deploy(Map.of("shown.bpmn", MODEL.replace("process id=\"tax", "process id=\"shown"), "tax.form", FORM.replace("[", "[" + result)));
-String filed = office.start("shown", Map.of("price", 1, "income", "10.10"));
-Actor auditor = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
+    void applicantSeesAComputedResultButAnAuditorDoesNot() {
+        String result =
+                "{\"type\":\"number\",\"key\":\"yearly\",\"readonly\":true,\"properties\":{\"result\":\"true\"}},";
+        office.deploy(Map.of(
+                "shown.bpmn",
+                MODEL.replace("process id=\"tax", "process id=\"shown"),
+                "tax.form",
+                FORM.replace("[", "[" + result)));
+        String filed = office.start("shown", Map.of("price", 1, "income", "10.10"));
+        Actor auditor = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
-assertThat(List.of(UngatedEngineFixture.FOUNDER, auditor)).map(reader -> office.node.cases().view(reader, filed).fields().getFirst().value())
-.containsExactly(Optional.of("121.2"), Optional.empty());
-}
+        assertThat(List.of(UngatedEngineFixture.FOUNDER, auditor))
+                .map(reader -> office.node
+                        .cases()
+                        .view(reader, filed)
+                        .fields()
+                        .getFirst()
+                        .value())
+                .containsExactly(Optional.of("121.2"), Optional.empty());
+    }
 
-@Test
+    @Test
     void entitledWitnessLeavesNoPrivateStepUnchecked() {
         ConformanceReport report = EngineNode.checkPremises(office.ledger, office.keys, Locale.ENGLISH, office.clock);
 

@@ -12,6 +12,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +59,19 @@ class DistributionIT {
         Path java = javaHome.resolve("bin/java");
         assertThat(run(0, java, "--list-modules")).doesNotContain("jdk.compiler");
         assertThat(run(0, chancery, "--version")).matches("Chancery \\d\\S+\\s");
+
+        try (DirectoryStream<Path> packs = Files.newDirectoryStream(
+                GeneratedPage.repositoryRoot().resolve("process-models"),
+                pack -> Files.exists(pack.resolve("pack.json")))) {
+            List<Path> all = new ArrayList<>();
+            packs.forEach(all::add);
+            assertThat(all)
+                    .isNotEmpty()
+                    .allSatisfy(pack -> assertThat(run(0, chancery, "service", "test", pack))
+                            .startsWith("Checked")
+                            .contains(" 0 failed")
+                            .doesNotContain(".bpmn: warning: No scenario"));
+        }
 
         String receipt = receiptFromNewNode(chancery);
         Files.writeString(directory.resolve("valid"), receipt);

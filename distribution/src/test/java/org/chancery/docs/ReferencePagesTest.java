@@ -28,4 +28,9 @@ class ReferencePagesTest {
     void metricsPageIsCurrent() throws Exception {
         GeneratedPage.assertCurrent("docs/reference/metrics.md", NOTICE + MetricsPageGenerator.generate());
     }
+
+    @Test
+    void scenarioPageIsCurrent() throws Exception {
+        GeneratedPage.assertCurrent("docs/reference/scenarios.md", NOTICE + ScenarioPageGenerator.generate());
+    }
 }

@@ -1,6 +1,5 @@
 package org.chancery.processes;
 
-import org.chancery.engine.PackManifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.PackManifest;
 
 /** A minimal conformant service as a starting point for analysts. It uses only element templates, without Java code. */
 public final class StarterServiceTemplate {
@@ -33,7 +33,7 @@ public final class StarterServiceTemplate {
             throw new IllegalArgumentException("invalid service key, title or office");
         }
         Map<String, String> files = new HashMap<>();
-files.put(PackManifest.FILE, "{\n  \"process\": \"" + key + "\"\n}\n");
+        files.put(PackManifest.FILE, "{\n  \"process\": \"" + key + "\"\n}\n");
         for (String suffix : SUFFIXES) {
             files.put(
                     key + suffix,

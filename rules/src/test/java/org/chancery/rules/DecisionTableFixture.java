@@ -1,10 +1,10 @@
 package org.chancery.rules;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.operaton.bpm.dmn.engine.DmnDecision;
@@ -34,7 +34,11 @@ final class DecisionTableFixture {
         };
         configuration.getCustomPostDecisionTableEvaluationListeners().add(listener);
         engine = configuration.buildEngine();
-        try (InputStream in = Files.newInputStream(Path.of("../process-models/business-registration", file))) { decision = engine.parseDecision(key, in); } catch (IOException e) { throw new UncheckedIOException(e); }
+        try (InputStream in = Files.newInputStream(Path.of("../process-models/business-registration", file))) {
+            decision = engine.parseDecision(key, in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     List<Map<String, Object>> evaluate(Map<String, Object> facts) {

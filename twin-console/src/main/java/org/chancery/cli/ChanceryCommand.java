@@ -1,10 +1,10 @@
 package org.chancery.cli;
 
-import java.util.Set;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.audit.witness.WitnessCommand;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
@@ -83,7 +83,7 @@ public final class ChanceryCommand {
                 .addSubcommand(new RekeyCommand(terminal))
                 .addSubcommand(new KeysCommand(terminal))
                 .addSubcommand(ServiceCommand.create(terminal))
-.addSubcommand(new CommandLine(new MigrateCommand.Parent()).addSubcommand(new MigrateCommand(terminal)))
+                .addSubcommand(new CommandLine(new MigrateCommand.Parent()).addSubcommand(new MigrateCommand(terminal)))
                 .addSubcommand(new HelpCommand())
                 .registerConverter(LogKeyAdmin.Officer.class, KeysCommand::parseOfficer)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -110,7 +110,9 @@ public final class ChanceryCommand {
     }
 
     private int execute(ParseResult parsed) {
-        if (parsed.hasSubcommand() && Set.of("witness", "migrate", "service").contains(parsed.subcommand().commandSpec().name())) {
+        if (parsed.hasSubcommand()
+                && Set.of("witness", "migrate", "service")
+                        .contains(parsed.subcommand().commandSpec().name())) {
             // must precede any logging: these commands print their own status messages
             System.setProperty("logback.configurationFile", "quiet-logback.xml");
         }

@@ -52,13 +52,17 @@ record CliTerminal(
     }
 
     /** Returns a message of the engine or a module, which has named placeholders; the code itself if there is none. */
-String engineMessage(String code, Map<String, Object> details) {
-String text = new MessageBundles(MessageBundles.installed()).find(code, locale).orElse(code);
-for (Map.Entry<String, Object> detail : details.entrySet()) { text = text.replace("{" + detail.getKey() + "}", String.valueOf(detail.getValue())); }
-return text;
-}
+    String engineMessage(String code, Map<String, Object> details) {
+        String text = new MessageBundles(MessageBundles.installed())
+                .find(code, locale)
+                .orElse(code);
+        for (Map.Entry<String, Object> detail : details.entrySet()) {
+            text = text.replace("{" + detail.getKey() + "}", String.valueOf(detail.getValue()));
+        }
+        return text;
+    }
 
-void print(String key, Object... values) {
+    void print(String key, Object... values) {
         out.println(message(key, values));
     }
 

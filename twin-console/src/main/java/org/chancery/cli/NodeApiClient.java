@@ -1,9 +1,9 @@
 package org.chancery.cli;
 
-import java.net.URLEncoder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,13 +50,22 @@ final class NodeApiClient {
 
     private final Duration timeout;
 
-NodeApiClient(CliTerminal terminal) { this(terminal, TIMEOUT); }
+    NodeApiClient(CliTerminal terminal) {
+        this(terminal, TIMEOUT);
+    }
 
-NodeApiClient(CliTerminal terminal, Duration timeout) { this.terminal = terminal; this.timeout = timeout; }
+    NodeApiClient(CliTerminal terminal, Duration timeout) {
+        this.terminal = terminal;
+        this.timeout = timeout;
+    }
 
-static String encode(String segment) { return URLEncoder.encode(segment, StandardCharsets.UTF_8); }
+    static String encode(String segment) {
+        return URLEncoder.encode(segment, StandardCharsets.UTF_8);
+    }
 
-String url(String path) { return baseUrl.replaceAll("/+$", "") + path; }
+    String url(String path) {
+        return baseUrl.replaceAll("/+$", "") + path;
+    }
 
     /** Asks for the password on first use. */
     private String credentials() {

@@ -1,20 +1,21 @@
 package org.chancery.cli;
 
-import java.nio.file.LinkOption;
-import java.util.HashMap;
-import java.nio.file.Path;
-import java.util.Objects;
-import org.chancery.engine.DraftService;
 import java.io.IOException;
-import java.util.regex.Pattern;
-import java.nio.file.Files;
-import java.util.List;
-import org.chancery.console.workbench.ImportedFileSet;
-import java.util.ArrayList;
-import java.util.Map;
-import org.chancery.engine.ModelFiles;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.console.workbench.ImportedFileSet;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelFiles;
+
 /**
  * A service pack on disk. Subdirectories only group files, so each file name must be unique.
  *
@@ -62,7 +63,10 @@ record PackDirectory(Path root, String service, ModelFiles files, Map<String, Pa
             }
             if (i == 0 || Files.isDirectory(entries.get(i), LinkOption.NOFOLLOW_LINKS)) {
                 try (Stream<Path> children = Files.list(entries.get(i))) {
-                    children.filter(path -> !isHidden(path)).limit(MAX_ENTRIES).sorted().forEach(entries::add);
+                    children.filter(path -> !isHidden(path))
+                            .limit(MAX_ENTRIES)
+                            .sorted()
+                            .forEach(entries::add);
                 }
             } else {
                 files.add(entries.get(i));
@@ -90,7 +94,8 @@ record PackDirectory(Path root, String service, ModelFiles files, Map<String, Pa
 
     /** Returns {@code PATH:LINE}, or only the path for line 0. A file of another service has only its name. */
     String locate(String file, int line) {
-        return (file.isEmpty() ? root.toString() : Objects.toString(paths.get(file), file)) + (line > 0 ? ":" + line : "");
+        return (file.isEmpty() ? root.toString() : Objects.toString(paths.get(file), file))
+                + (line > 0 ? ":" + line : "");
     }
 
     /** Returns the line that declares an XML element or a form field, or else first quotes its name; 0 if none does. */

@@ -1,12 +1,12 @@
 package org.chancery.cli;
 
-import org.chancery.engine.ScenarioService;
-import org.chancery.engine.ModelCheckService;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.HashSet;
 import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ScenarioService.Part;
 
 /** Prints findings and scenario results as {@code PATH:LINE: error: ELEMENT: TEXT}, which editors and pipelines parse. */
@@ -16,23 +16,39 @@ record PackReportPrinter(PackDirectory pack, CliTerminal terminal) {
     boolean printFindings(ModelCheckService.Result result) {
         result.errors().forEach(finding -> print("service.error", finding));
         result.warnings().forEach(finding -> print("service.warning", finding));
-        terminal.print("service.checked", pack.root(), result.errors().size(), result.warnings().size());
+        terminal.print(
+                "service.checked",
+                pack.root(),
+                result.errors().size(),
+                result.warnings().size());
         return result.errors().isEmpty();
     }
 
     private void print(String severity, Finding finding) {
         int line = finding.details().get("line") instanceof Integer known && known > 0
-                ? known : pack.findLine(finding.resource(), finding.element());
-        terminal.print(severity, pack.locate(finding.resource(), line), describe(finding.element(), finding.code(), finding.details()));
+                ? known
+                : pack.findLine(finding.resource(), finding.element());
+        terminal.print(
+                severity,
+                pack.locate(finding.resource(), line),
+                describe(finding.element(), finding.code(), finding.details()));
     }
 
     void printScenario(ScenarioService.Result result) {
         if (result.passed()) {
             terminal.print("service.passed", pack.locate(result.file(), 0));
         }
-        result.failure().ifPresent(failure -> failure.reasons().forEach(reason -> terminal.print(
-                "service.error", pack.locate(result.file(), failure.line()),
-                describe(reason.subject().isEmpty() ? failure.text().strip() : reason.subject(), reason.code(), reason.details()))));
+        result.failure()
+                .ifPresent(failure -> failure.reasons()
+                        .forEach(reason -> terminal.print(
+                                "service.error",
+                                pack.locate(result.file(), failure.line()),
+                                describe(
+                                        reason.subject().isEmpty()
+                                                ? failure.text().strip()
+                                                : reason.subject(),
+                                        reason.code(),
+                                        reason.details()))));
     }
 
     /** @return whether there are scenarios and all passed */
@@ -41,13 +57,18 @@ record PackReportPrinter(PackDirectory pack, CliTerminal terminal) {
             terminal.print("service.error", pack.root(), terminal.message("service.no-scenarios"));
             return false;
         }
-        long failed = report.results().stream().filter(result -> !result.passed()).count();
+        long failed =
+                report.results().stream().filter(result -> !result.passed()).count();
         Set<Part> missed = new HashSet<>(report.reachable().parts());
         missed.removeAll(report.reached().parts());
         for (String file : pack.files().texts().keySet()) {
-            List<String> ids = new ScenarioService.Coverage(missed).forFile(file).ids();
+            List<String> ids =
+                    new ScenarioService.Coverage(missed).forFile(file).ids();
             if (failed == 0 && !ids.isEmpty()) {
-                terminal.print("service.warning", pack.locate(file, 0), terminal.message("service.not-reached", String.join(", ", ids)));
+                terminal.print(
+                        "service.warning",
+                        pack.locate(file, 0),
+                        terminal.message("service.not-reached", String.join(", ", ids)));
             }
         }
         terminal.print("service.tested", report.results().size() - failed, failed);
@@ -55,6 +76,7 @@ record PackReportPrinter(PackDirectory pack, CliTerminal terminal) {
     }
 
     private String describe(String subject, String code, Map<String, Object> details) {
-        return ((subject.isEmpty() ? "" : subject + ": ") + terminal.engineMessage(code, details)).replaceAll("[\\s\\p{Cc}]+", " ");
+        return ((subject.isEmpty() ? "" : subject + ": ") + terminal.engineMessage(code, details))
+                .replaceAll("[\\s\\p{Cc}]+", " ");
     }
 }

@@ -1,30 +1,30 @@
 package org.chancery.cli;
 
-import org.chancery.engine.ModelCheckService;
-import org.chancery.console.workbench.ImportedFileSet;
-import java.time.ZoneId;
-import java.time.Duration;
-import org.chancery.rules.HolidayCalendar;
-import java.time.LocalDate;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
-import org.chancery.rules.LegalClock;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.console.workbench.PackArchiveWriter;
-import java.util.Map;
-import org.chancery.engine.ModelFiles;
-import java.time.Clock;
-import java.nio.file.Path;
-import org.chancery.engine.workbench.OfflineWorkbench;
-import java.util.List;
-import picocli.CommandLine;
-import java.util.function.BiPredicate;
-import org.chancery.processes.StarterServiceTemplate;
-import java.util.HashMap;
-import org.chancery.processes.ShippedPacks;
 import java.io.IOException;
-import java.util.LinkedHashMap;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BiPredicate;
+import org.chancery.console.workbench.ImportedFileSet;
+import org.chancery.console.workbench.PackArchiveWriter;
+import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.workbench.OfflineWorkbench;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StarterServiceTemplate;
+import org.chancery.processes.registration.BusinessRegistrationBundle;
+import org.chancery.processes.registration.BusinessRegistrationChecks;
+import org.chancery.rules.HolidayCalendar;
+import org.chancery.rules.LegalClock;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +46,9 @@ final class ServiceCommand {
     }
 
     static CommandLine create(CliTerminal terminal) {
-        return new CommandLine(new ServiceCommand(terminal)).addSubcommand(new ProposeCommand(terminal)).addSubcommand(new ExportCommand(terminal));
+        return new CommandLine(new ServiceCommand(terminal))
+                .addSubcommand(new ProposeCommand(terminal))
+                .addSubcommand(new ExportCommand(terminal));
     }
 
     /** A pack and the office in which to try it. */
@@ -55,19 +57,40 @@ final class ServiceCommand {
         @Parameters(paramLabel = "DIR", description = DIRECTORY_HELP)
         private Path directory;
 
-        @Option(names = "--with", paramLabel = "DIR", description = "A pack that it needs. Shipped packs are always present.")
+        @Option(
+                names = "--with",
+                paramLabel = "DIR",
+                description = "A pack that it needs. Shipped packs are always present.")
         private List<Path> dependencies = new ArrayList<>();
 
-        @Option(names = "--zone", paramLabel = "ZONE", description = "The office's time zone. Default: `Asia/Shanghai`.")
+        @Option(
+                names = "--zone",
+                paramLabel = "ZONE",
+                description = "The office's time zone. Default: `Asia/Shanghai`.")
         private ZoneId zone = ZoneId.of("Asia/Shanghai");
     }
 
     @Command(name = "new", description = "Create a small working service to start from.")
     void createPack(
             @Parameters(paramLabel = "DIR", description = "A new or empty directory.") Path directory,
-            @Option(names = "--key", paramLabel = "KEY", required = true, description = "The process id, which starts each case number.") String key,
-            @Option(names = "--title", paramLabel = "TEXT", required = true, description = "The name that applicants see.") String title,
-            @Option(names = "--department", paramLabel = "CODE", required = true, description = "The department that decides, such as `amr`.") String department)
+            @Option(
+                            names = "--key",
+                            paramLabel = "KEY",
+                            required = true,
+                            description = "The process id, which starts each case number.")
+                    String key,
+            @Option(
+                            names = "--title",
+                            paramLabel = "TEXT",
+                            required = true,
+                            description = "The name that applicants see.")
+                    String title,
+            @Option(
+                            names = "--department",
+                            paramLabel = "CODE",
+                            required = true,
+                            description = "The department that decides, such as `amr`.")
+                    String department)
             throws IOException {
         try {
             PackDirectory.write(directory, StarterServiceTemplate.files(key, title, department), terminal);
@@ -82,13 +105,18 @@ final class ServiceCommand {
         return checkAnd(options, (workbench, printer) -> true);
     }
 
-    @Command(name = "test", description = "Check a pack, run its scenarios, and check their records as a witness would.")
+    @Command(
+            name = "test",
+            description = "Check a pack, run its scenarios, and check their records as a witness would.")
     int test(@Mixin SandboxOptions options) throws IOException {
-        return checkAnd(options, (workbench, printer) ->
-                printer.printSummary(workbench.test(printer.pack().files(), terminal.locale(), printer::printScenario)));
+        return checkAnd(
+                options,
+                (workbench, printer) -> printer.printSummary(
+                        workbench.test(printer.pack().files(), terminal.locale(), printer::printScenario)));
     }
 
-    private int checkAnd(SandboxOptions options, BiPredicate<OfflineWorkbench, PackReportPrinter> next) throws IOException {
+    private int checkAnd(SandboxOptions options, BiPredicate<OfflineWorkbench, PackReportPrinter> next)
+            throws IOException {
         PackDirectory pack = PackDirectory.read(options.directory, terminal);
         List<PackDirectory> toCheck = new ArrayList<>();
         for (Path dependency : options.dependencies) {
@@ -96,20 +124,30 @@ final class ServiceCommand {
         }
         toCheck.add(pack);
         Map<String, ModelFiles> others = new LinkedHashMap<>();
-        ShippedPacks.available().forEach(files -> others.put(files.manifest().orElseThrow().process(), files));
+        ShippedPacks.available()
+                .forEach(files -> others.put(files.manifest().orElseThrow().process(), files));
         toCheck.forEach(each -> others.put(each.service(), each.files()));
         others.remove(pack.service());
 
         Clock clock = Clock.system(options.zone);
         LegalClock legal = new LegalClock(HolidayCalendar.china(), options.zone, LegalClock.DEFAULT_CLOSING_TIME);
-        try (OfflineWorkbench workbench = new OfflineWorkbench(clock, List.of(BusinessRegistrationBundle.bundle(legal)),
-                BusinessRegistrationChecks.all(clock, legal), List.copyOf(others.values()))) {
-            boolean valid = toCheck.stream().allMatch(each -> new PackReportPrinter(each, terminal).printFindings(workbench.check(each.files())));
-            return valid && next.test(workbench, new PackReportPrinter(pack, terminal)) ? ExitCodes.OK : ExitCodes.NEGATIVE;
+        try (OfflineWorkbench workbench = new OfflineWorkbench(
+                clock,
+                List.of(BusinessRegistrationBundle.bundle(legal)),
+                BusinessRegistrationChecks.all(clock, legal),
+                List.copyOf(others.values()))) {
+            boolean valid = toCheck.stream()
+                    .allMatch(
+                            each -> new PackReportPrinter(each, terminal).printFindings(workbench.check(each.files())));
+            return valid && next.test(workbench, new PackReportPrinter(pack, terminal))
+                    ? ExitCodes.OK
+                    : ExitCodes.NEGATIVE;
         }
     }
 
-    @Command(name = "propose", description = "Propose a pack for release on a running node. A second person approves it in the workbench.")
+    @Command(
+            name = "propose",
+            description = "Propose a pack for release on a running node. A second person approves it in the workbench.")
     static final class ProposeCommand implements Callable<Integer> {
 
         /** The node runs all scenarios before it answers. */
@@ -118,10 +156,17 @@ final class ServiceCommand {
         @Parameters(paramLabel = "DIR", description = DIRECTORY_HELP)
         private Path directory;
 
-        @Option(names = "--reason", paramLabel = "TEXT", required = true, description = "Why the service changes. It is public and permanent.")
+        @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                required = true,
+                description = "Why the service changes. It is public and permanent.")
         private String reason;
 
-        @Option(names = "--effective", paramLabel = "DATE", description = "The first day, such as 2027-03-01. Default: on approval.")
+        @Option(
+                names = "--effective",
+                paramLabel = "DATE",
+                description = "The first day, such as 2027-03-01. Default: on approval.")
         private LocalDate effective;
 
         @Mixin
@@ -137,13 +182,17 @@ final class ServiceCommand {
         @Override
         public Integer call() throws IOException, InterruptedException {
             PackDirectory pack = PackDirectory.read(directory, terminal);
-            Map<String, Object> proposal = new HashMap<>(Map.of("archive", PackArchiveWriter.zip(pack.files()), "reason", reason));
+            Map<String, Object> proposal =
+                    new HashMap<>(Map.of("archive", PackArchiveWriter.zip(pack.files()), "reason", reason));
             proposal.put("effective", effective);
             JsonNode result = client.post(PACKS, proposal);
-            if (!new PackReportPrinter(pack, terminal).printFindings(JsonMapper.shared().treeToValue(result, ModelCheckService.Result.class))) {
+            if (!new PackReportPrinter(pack, terminal)
+                    .printFindings(JsonMapper.shared().treeToValue(result, ModelCheckService.Result.class))) {
                 return ExitCodes.NEGATIVE;
             }
-            terminal.print("service.proposed", client.url("/" + result.path("approvalPath").asString()));
+            terminal.print(
+                    "service.proposed",
+                    client.url("/" + result.path("approvalPath").asString()));
             return ExitCodes.OK;
         }
     }
@@ -157,7 +206,10 @@ final class ServiceCommand {
         @Option(names = "--key", paramLabel = "KEY", required = true, description = "The service's process id.")
         private String key;
 
-        @Option(names = "--draft", paramLabel = "ID", description = "A draft, as in its page's address. Default: the active version.")
+        @Option(
+                names = "--draft",
+                paramLabel = "ID",
+                description = "A draft, as in its page's address. Default: the active version.")
         private String draft = "";
 
         @Mixin
@@ -172,9 +224,11 @@ final class ServiceCommand {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            JsonNode pack = client.get(PACKS + "/" + NodeApiClient.encode(key) + "?draft=" + NodeApiClient.encode(draft));
+            JsonNode pack =
+                    client.get(PACKS + "/" + NodeApiClient.encode(key) + "?draft=" + NodeApiClient.encode(draft));
             try {
-                ImportedFileSet files = ImportedFileSet.EMPTY.with("pack.zip", pack.path("archive").binaryValue());
+                ImportedFileSet files = ImportedFileSet.EMPTY.with(
+                        "pack.zip", pack.path("archive").binaryValue());
                 PackDirectory.write(directory, ModelFiles.of(files.texts()), terminal);
             } catch (ImportedFileSet.ImportException invalid) {
                 throw terminal.failure("workbench.import." + invalid.getMessage(), key);

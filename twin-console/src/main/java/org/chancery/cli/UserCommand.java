@@ -1,7 +1,5 @@
 package org.chancery.cli;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -175,8 +173,6 @@ final class UserCommand {
     private JsonNode post(String user, String action, Map<String, Object> body) throws InterruptedException {
         return client.post(USERS + "/" + NodeApiClient.encode(user) + "/" + action, body);
     }
-
-
 
     private void printResult(JsonNode result) {
         if (!result.hasNonNull("user")) {

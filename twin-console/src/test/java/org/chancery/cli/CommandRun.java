@@ -29,7 +29,7 @@ public record CommandRun(int exit, String text) {
         return withPassword(password, prepend(subcommand, "user", "--url", url, "--user", user));
     }
 
-    private static CommandRun withPassword(String password, String... arguments) {
+    public static CommandRun withPassword(String password, String... arguments) {
         return capture(out -> ChanceryCommand.create(
                         new CliTerminal(Locale.ENGLISH, out, out, Map.of(), () -> Optional.of(password)))
                 .execute(arguments));

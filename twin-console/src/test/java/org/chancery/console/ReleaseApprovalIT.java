@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -20,6 +22,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.cli.CommandRun;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
@@ -182,6 +186,76 @@ class ReleaseApprovalIT {
         press(colleague, "revoke", "REVOKED");
         assertThat(drafts.get(author, first.draft()).state()).isEqualTo(DraftService.State.OPEN);
         assertThat(console.browserErrors).isEmpty();
+    }
+
+    @Test
+    void packFromTheCommandLineNeedsApprovalAndExportsUnchanged(@TempDir Path directory) throws Exception {
+        Path pack = directory.resolve("dog");
+        Path copy = directory.resolve("copy");
+        CommandRun.of("service", "new", pack.toString(), "--key", "dog", "--title", "养犬登记", "--department", "amr");
+        Files.writeString(pack.resolve("README.md"), "# Dog licence\r\n");
+        assertThat(service("registrar", "propose", pack, "--reason", REASON).exit())
+                .isEqualTo(2);
+
+        Path broken = Files.writeString(pack.resolve("broken.dmn"), "\n<a");
+        assertThat(service("analyst", "propose", pack, "--reason", REASON))
+                .returns(1, CommandRun::exit)
+                .asString()
+                .contains("broken.dmn:2: error");
+        Files.move(broken, pack.resolve("broken.scenario"));
+        assertThat(service("analyst", "propose", pack, "--reason", REASON))
+                .returns(2, CommandRun::exit)
+                .asString()
+                .containsIgnoringCase("scenario");
+        Files.delete(pack.resolve("broken.scenario"));
+        assertThat(console.bean(Engine.class)
+                        .service(DraftService.class)
+                        .list(RegistrationCaseFixture.actor(console, "analyst")))
+                .noneMatch(draft -> draft.service().equals("dog") && draft.state() == DraftService.State.OPEN);
+
+        CommandRun proposed = service("analyst", "propose", pack, "--reason", REASON);
+        assertThat(service("auditor", "export", copy, "--key", "dog").exit())
+                .as("not active yet")
+                .isEqualTo(2);
+        approve(proposed);
+
+        Files.move(pack.resolve("dog-start.form"), pack.resolve("application.form"));
+        approve(service("analyst", "propose", pack, "--reason", REASON));
+        assertThat(service("auditor", "export", copy, "--key", "dog").text()).contains("dog:2");
+        assertThat(contents(copy)).isEqualTo(contents(pack));
+    }
+
+    private static CommandRun service(String user, String command, Path pack, String option, String value) {
+        return CommandRun.withPassword(
+                ConsoleFixture.PASSWORD,
+                "service",
+                command,
+                pack.toString(),
+                option,
+                value,
+                "--user",
+                user,
+                "--url",
+                request("").build().uri().toString());
+    }
+
+    private static void approve(CommandRun proposal) {
+        assertThat(proposal.exit()).as(proposal.text()).isZero();
+        Page colleague = console.openAs("analyst2");
+        colleague.navigate(proposal.text()
+                .substring(proposal.text().lastIndexOf("workbench/"))
+                .strip());
+        press(colleague, "approve", "IN_FORCE");
+    }
+
+    private static Map<Path, String> contents(Path root) throws IOException {
+        Map<Path, String> contents = new HashMap<>();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                contents.put(root.relativize(file), Files.readString(file));
+            }
+        }
+        return contents;
     }
 
     private static void press(Page page, String action, String state) {

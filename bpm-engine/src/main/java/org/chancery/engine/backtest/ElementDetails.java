@@ -1,6 +1,5 @@
 package org.chancery.engine.backtest;
 
-import org.chancery.engine.template.TaskTemplates;
 import static org.chancery.engine.conformance.ModelDom.attribute;
 import static org.chancery.engine.conformance.ModelDom.child;
 import static org.chancery.engine.conformance.ModelDom.extension;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.conformance.ModelExpression;
+import org.chancery.engine.template.TaskTemplates;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
 /**
@@ -101,6 +101,8 @@ record ElementDetails(
 
     /** Returns whether it calls a Java handler, whose behaviour is known only from recorded cases. */
     boolean hasJavaHandler() {
-        return !handler.isEmpty() && !handler.equals("sendMessage") && TaskTemplates.find(handler).isEmpty();
+        return !handler.isEmpty()
+                && !handler.equals("sendMessage")
+                && TaskTemplates.find(handler).isEmpty();
     }
 }

@@ -30,9 +30,11 @@ final class SimulatedSlaClock {
         this.calendar = calendar;
     }
 
-    boolean isStarted() { return limits.isPresent(); }
+    boolean isStarted() {
+        return limits.isPresent();
+    }
 
-StepEffect.DeadlinesSet start(StepEffect.ClockStarted started, Instant now) {
+    StepEffect.DeadlinesSet start(StepEffect.ClockStarted started, Instant now) {
         limits = Optional.of(started);
         from = now;
         pauses.clear();
@@ -50,17 +52,22 @@ StepEffect.DeadlinesSet start(StepEffect.ClockStarted started, Instant now) {
     /** @param event a pause, resumption or extension */
     StepEffect.DeadlinesSet apply(RecordedTransition event) {
         StepEffect.ClockStarted running = limits.orElseThrow(SimulatedSlaClock::cannotCalculate);
-        if (running.policy().filter(policy -> !allows(policy, event)).isPresent()) { // the engine would have rejected it
+        if (running.policy()
+                .filter(policy -> !allows(policy, event))
+                .isPresent()) { // the engine would have rejected it
             return runs.getLast().dates();
         }
         if (event.type().equals("clock-extended")) {
             SlaPolicy.Days statutory = running.statutory();
             int days = Math.min(
                     statutory.count()
-                            + running.policy().map(SlaPolicy::extension).orElse(RecordedCase.parseDays(event, "extension").count()),
+                            + running.policy()
+                                    .map(SlaPolicy::extension)
+                                    .orElse(RecordedCase.parseDays(event, "extension")
+                                            .count()),
                     SlaPolicy.MAX_DAYS);
-            limits = Optional.of(
-                    new StepEffect.ClockStarted(running.promised(), new SlaPolicy.Days(days, statutory.kind()), running.policy()));
+            limits = Optional.of(new StepEffect.ClockStarted(
+                    running.promised(), new SlaPolicy.Days(days, statutory.kind()), running.policy()));
         } else {
             if (event.type().equals("clock-resumed") && pauses.isEmpty()) {
                 throw cannotCalculate();
@@ -69,28 +76,36 @@ StepEffect.DeadlinesSet start(StepEffect.ClockStarted started, Instant now) {
                     ? pauses.removeLast().from()
                     : Instant.parse(event.text("from"));
             SlaPolicy.PauseReason reason = SlaPolicy.PauseReason.valueOf(event.text("ground"));
-Instant recorded = Instant.parse(event.text("until"));
-Instant until = running.policy().map(policy -> deadline(since, policy.grounds().get(reason), List.of()))
-.filter(limit -> event.type().equals("clock-paused") || limit.isBefore(recorded)).orElse(recorded);
-pauses.add(new Pause(reason, since, until));
+            Instant recorded = Instant.parse(event.text("until"));
+            Instant until = running.policy()
+                    .map(policy -> deadline(since, policy.grounds().get(reason), List.of()))
+                    .filter(limit -> event.type().equals("clock-paused") || limit.isBefore(recorded))
+                    .orElse(recorded);
+            pauses.add(new Pause(reason, since, until));
         }
         runs.set(runs.size() - 1, new ClockRun(calculateDeadlines(limits.get()), Optional.empty()));
         return runs.getLast().dates();
     }
 
-private static boolean allows(SlaPolicy policy, RecordedTransition event) {
-return event.type().equals("clock-extended") ? policy.extension() > 0 : policy.grounds().containsKey(SlaPolicy.PauseReason.valueOf(event.text("ground")));
-}
+    private static boolean allows(SlaPolicy policy, RecordedTransition event) {
+        return event.type().equals("clock-extended")
+                ? policy.extension() > 0
+                : policy.grounds().containsKey(SlaPolicy.PauseReason.valueOf(event.text("ground")));
+    }
 
-private StepEffect.DeadlinesSet calculateDeadlines(StepEffect.ClockStarted days) {
-Instant statutory = deadline(from, days.statutory(), pauses);
-Instant promised = deadline(from, days.promised(), pauses);
-return new StepEffect.DeadlinesSet(promised.isAfter(statutory) ? statutory : promised, statutory);
-}
+    private StepEffect.DeadlinesSet calculateDeadlines(StepEffect.ClockStarted days) {
+        Instant statutory = deadline(from, days.statutory(), pauses);
+        Instant promised = deadline(from, days.promised(), pauses);
+        return new StepEffect.DeadlinesSet(promised.isAfter(statutory) ? statutory : promised, statutory);
+    }
 
-private Instant deadline(Instant start, SlaPolicy.Days period, List<Pause> excluded) {
-try { return calendar.orElseThrow(SimulatedSlaClock::cannotCalculate).deadline(start, period, excluded); } catch (EngineException.NotPermitted noCalendar) { throw cannotCalculate(); }
-}
+    private Instant deadline(Instant start, SlaPolicy.Days period, List<Pause> excluded) {
+        try {
+            return calendar.orElseThrow(SimulatedSlaClock::cannotCalculate).deadline(start, period, excluded);
+        } catch (EngineException.NotPermitted noCalendar) {
+            throw cannotCalculate();
+        }
+    }
 
     private static UndecidedException cannotCalculate() {
         return new UndecidedException(Reason.CLOCK, "");

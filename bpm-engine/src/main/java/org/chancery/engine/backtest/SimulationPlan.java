@@ -1,6 +1,5 @@
 package org.chancery.engine.backtest;
 
-import org.chancery.engine.template.TemplateTask;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.template.TemplateTask;
 import org.operaton.bpm.model.xml.ModelException;
 import org.operaton.bpm.model.xml.instance.DomElement;
 

@@ -1,7 +1,7 @@
 package org.chancery.engine.backtest;
 
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.SlaPolicy;
 
@@ -20,7 +20,8 @@ sealed interface StepEffect {
     }
 
     /** @param policy the pauses and extension that the template allows; empty to accept the recorded ones */
-    record ClockStarted(SlaPolicy.Days promised, SlaPolicy.Days statutory, Optional<SlaPolicy> policy) implements StepEffect {}
+    record ClockStarted(SlaPolicy.Days promised, SlaPolicy.Days statutory, Optional<SlaPolicy> policy)
+            implements StepEffect {}
 
     /** Deadlines without the time limits they were derived from. */
     record DeadlinesSet(Instant promised, Instant statutory) implements StepEffect {}

@@ -1,10 +1,5 @@
 package org.chancery.engine.backtest;
 
-import org.chancery.engine.template.TaskTemplates;
-import org.chancery.engine.template.SetDeadlineTask;
-import org.chancery.engine.template.SetStatusTask;
-import org.chancery.engine.template.StartClockTask;
-import org.chancery.engine.template.TemplateTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +13,11 @@ import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.backtest.StepEffect.Assigned;
 import org.chancery.engine.conformance.ProcessNode;
+import org.chancery.engine.template.SetDeadlineTask;
+import org.chancery.engine.template.SetStatusTask;
+import org.chancery.engine.template.StartClockTask;
+import org.chancery.engine.template.TaskTemplates;
+import org.chancery.engine.template.TemplateTask;
 
 /** Supplies the results of users, workers and handlers in a simulation: recorded if possible, else assumed. */
 final class StepResultProvider {
@@ -125,13 +125,16 @@ final class StepResultProvider {
                 effects.removeIf(StepEffect.ClockStarted.class::isInstance);
                 if (restart || !result.slaClock.isStarted()) {
                     effects.addAll(0, unknownAssignments(Stream.of(StartClockTask.PROVISIONAL)));
-                    effects.add(new StepEffect.ClockStarted(limits.promised(), limits.statutory(), Optional.of(limits)));
+                    effects.add(
+                            new StepEffect.ClockStarted(limits.promised(), limits.statutory(), Optional.of(limits)));
                 }
             }
             case TemplateTask task -> {
-if (!wasRecorded || !originalModel.template(node).equals(Optional.of(task))) {
-if (task instanceof SetDeadlineTask deadline && deadline.showAs() != SetDeadlineTask.Display.NONE) { throw new UndecidedException(Reason.CLOCK, node.id()); }
-return unknownAssignments(task.outputs().keySet().stream());
+                if (!wasRecorded || !originalModel.template(node).equals(Optional.of(task))) {
+                    if (task instanceof SetDeadlineTask deadline && deadline.showAs() != SetDeadlineTask.Display.NONE) {
+                        throw new UndecidedException(Reason.CLOCK, node.id());
+                    }
+                    return unknownAssignments(task.outputs().keySet().stream());
                 }
             }
         }

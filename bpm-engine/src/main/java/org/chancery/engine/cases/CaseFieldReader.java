@@ -1,7 +1,5 @@
 package org.chancery.engine.cases;
 
-import org.chancery.engine.EngineException;
-import org.chancery.engine.template.TemplateTask;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.chancery.engine.CaseService.Field;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.gate.PersonalValue;
@@ -19,6 +18,7 @@ import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.template.TemplateTask;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -72,7 +72,8 @@ final class CaseFieldReader {
                     "en", english.getOrDefault(key, field.label()));
             if (personal.containsKey(field.key())) {
                 fields.addAll(toFields(field.key(), labels, personal.get(field.key()), visibility));
-            } else if (variables.get(field.key()) instanceof PersonalValue.Encrypted computed) { fields.add(toField(field, labels, computed, visibility));
+            } else if (variables.get(field.key()) instanceof PersonalValue.Encrypted computed) {
+                fields.add(toField(field, labels, computed, visibility));
             } else if (variables.get(field.key()) != null) {
                 String value = CaseValues.toText(variables.get(field.key()));
                 fields.add(new Field(field.key(), labels, Optional.of(value), Field.State.SHOWN));
@@ -116,17 +117,21 @@ final class CaseFieldReader {
     }
 
     /** Shows a value that was computed from personal data to those who may read a personal field of its name. */
-private static Field toField(FormField field, Map<String, String> labels, PersonalValue.Encrypted computed, Visibility visibility) {
-try {
-Optional<String> text = PersonalValue.Store.current().filter(store -> field.personal() && visibility.canReadPersonal(field.key()))
-.map(store -> Optional.ofNullable(store.decrypt(computed).value()).map(CaseValues::toText).orElse(""));
-return new Field(field.key(), labels, text, text.isPresent() ? Field.State.SHOWN : Field.State.HIDDEN);
-} catch (EngineException.NotPermitted erased) {
-return new Field(field.key(), labels, Optional.empty(), Field.State.ERASED);
-}
-}
+    private static Field toField(
+            FormField field, Map<String, String> labels, PersonalValue.Encrypted computed, Visibility visibility) {
+        try {
+            Optional<String> text = PersonalValue.Store.current()
+                    .filter(store -> field.personal() && visibility.canReadPersonal(field.key()))
+                    .map(store -> Optional.ofNullable(store.decrypt(computed).value())
+                            .map(CaseValues::toText)
+                            .orElse(""));
+            return new Field(field.key(), labels, text, text.isPresent() ? Field.State.SHOWN : Field.State.HIDDEN);
+        } catch (EngineException.NotPermitted erased) {
+            return new Field(field.key(), labels, Optional.empty(), Field.State.ERASED);
+        }
+    }
 
-private Iterable<FormField> formFields(String definitionId) {
+    private Iterable<FormField> formFields(String definitionId) {
         ProcessMetadata process = models.files().process(definitionId);
         Map<String, FormField> fields = new LinkedHashMap<>();
         models.files()

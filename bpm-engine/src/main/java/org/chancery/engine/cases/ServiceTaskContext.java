@@ -98,23 +98,28 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
     @Override
     public boolean startClock(SlaPolicy policy) {
         boolean provisional = caseClock().start(policy, calendar());
-if (execution.getProcessInstance().getSuperExecution() != null) { // the clock updates only the root process
-CaseEntity file = new CaseRepository(connection).findByNumber(caseNumber()).orElseThrow();
-setVariable(SlaPolicy.PROMISED_DUE, file.promisedAt().orElseThrow());
-setVariable(SlaPolicy.STATUTORY_DUE, file.statutoryAt().orElseThrow());
-}
-return provisional;
-}
+        if (execution.getProcessInstance().getSuperExecution() != null) { // the clock updates only the root process
+            CaseEntity file =
+                    new CaseRepository(connection).findByNumber(caseNumber()).orElseThrow();
+            setVariable(SlaPolicy.PROMISED_DUE, file.promisedAt().orElseThrow());
+            setVariable(SlaPolicy.STATUTORY_DUE, file.statutoryAt().orElseThrow());
+        }
+        return provisional;
+    }
 
-@Override
-public boolean hasClock() { return caseClock().isStarted(); }
+    @Override
+    public boolean hasClock() {
+        return caseClock().isStarted();
+    }
 
-@Override
-public Optional<Instant> statutoryDeadline() { return new CaseRepository(connection).findByNumber(caseNumber()).flatMap(CaseEntity::statutoryAt); }
+    @Override
+    public Optional<Instant> statutoryDeadline() {
+        return new CaseRepository(connection).findByNumber(caseNumber()).flatMap(CaseEntity::statutoryAt);
+    }
 
-@Override
-public BusinessCalendar calendar() {
-return calendar.orElseThrow(() -> new IllegalStateException("no service provides a business calendar"));
+    @Override
+    public BusinessCalendar calendar() {
+        return calendar.orElseThrow(() -> new IllegalStateException("no service provides a business calendar"));
     }
 
     @Override

@@ -34,15 +34,13 @@ public record DefaultDraftService(
 
     @Override
     public String createFromVersion(Actor actor, ModelRevisionRef.DeployedVersion base, String title) {
-        return createDraft(
-                actor,
-                base.service(),
-                Optional.of(base),
-                title,
-                filesWithScenarios(actor, base)); }
+        return createDraft(actor, base.service(), Optional.of(base), title, filesWithScenarios(actor, base));
+    }
 
-@Override
-public ModelFiles filesWithScenarios(Actor actor, ModelRevisionRef.DeployedVersion version) { return models.files(version).with(initialScenarios(version)); }
+    @Override
+    public ModelFiles filesWithScenarios(Actor actor, ModelRevisionRef.DeployedVersion version) {
+        return models.files(version).with(initialScenarios(version));
+    }
 
     private Map<String, String> initialScenarios(ModelRevisionRef.DeployedVersion base) {
         return transactions

@@ -16,8 +16,7 @@ final class DraftContentLimits {
     static final int MAX_ID_LENGTH = 255;
 
     /** No directory separators, because file names are used in archives and URLs. */
-    private static final Pattern FILE =
-            Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.() -]{0,119}\\.[a-z]+");
+    private static final Pattern FILE = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.() -]{0,119}\\.[a-z]+");
 
     private static final Pattern SERVICE = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_.-]{0,99}");
 

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.expression.ExpressionSignature;
 import org.chancery.engine.expression.ExpressionSignature.Input;
 import org.chancery.engine.expression.SignatureInference;
@@ -341,9 +340,9 @@ final class DataFlowBuilder {
         Optional<FormSchema> form = BpmnDom.formKey(element).map(process.files().forms()::get);
         boolean submits = opensCase || node.is("userTask");
         // A misconfigured template counts as unknown code, which avoids follow-up errors.
-boolean code = TemplateRule.calledHandler(implementation)
-                .filter(name ->
-                        !name.equals(MessageDeclarations.HANDLER_NAME) && TemplateRule.tryParse(implementation).isEmpty())
+        boolean code = TemplateRule.calledHandler(implementation)
+                .filter(name -> !name.equals(MessageDeclarations.HANDLER_NAME)
+                        && TemplateRule.tryParse(implementation).isEmpty())
                 .isPresent();
         Set<String> declared =
                 new HashSet<>(names(element, receives ? MessageDeclarations.FIELDS : ProcessMetadata.WORKER_RESULTS));
@@ -407,9 +406,17 @@ boolean code = TemplateRule.calledHandler(implementation)
     /** Adds what a template, a decision or an expression reads and sets. */
     private void addResults(Element task, VariableScopeModel variables, Point ready, Point done) {
         TemplateRule.tryParse(task).ifPresent(template -> {
-template.inputs().stream().sorted().forEach(name -> read(site(task, name), ExpressionSignature.variable(name), Input.required(StaticType.ANY), variables, ready, true));
-template.outputs().forEach((name, type) -> variables.write(done, name, type));
-});
+            template.inputs().stream()
+                    .sorted()
+                    .forEach(name -> read(
+                            site(task, name),
+                            ExpressionSignature.variable(name),
+                            Input.required(StaticType.ANY),
+                            variables,
+                            ready,
+                            true));
+            template.outputs().forEach((name, type) -> variables.write(done, name, type));
+        });
         Optional<String> decision = BpmnDom.extension(task, "decisionRef");
         decision.or(() -> BpmnDom.extension(task, "expression")).ifPresent(text -> {
             ExpressionSignature value = decision.isPresent()

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.PackManifest;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.PackManifest;
 import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -67,10 +67,10 @@ final class DeploymentValidator {
         findings.addAll(applyRules(List.of(new StartMessageRule(DeploymentValidator::findProcessStartedBy))));
         if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // all files were readable
             findings.addAll(checkCrossProcessSeparation());
-if (resources.containsKey(PackManifest.FILE)) {
-String manifest = new String(resources.get(PackManifest.FILE), StandardCharsets.UTF_8);
-findings.addAll(applyRules(List.of(new ManifestRule(manifest))));
-}
+            if (resources.containsKey(PackManifest.FILE)) {
+                String manifest = new String(resources.get(PackManifest.FILE), StandardCharsets.UTF_8);
+                findings.addAll(applyRules(List.of(new ManifestRule(manifest))));
+            }
         }
         // Skip the engine's parser for files with lint errors; it would report the same problems differently.
         Set<String> invalid = new HashSet<>();

@@ -1,12 +1,12 @@
 package org.chancery.engine.model;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
-import org.chancery.engine.PackManifest;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.PackManifest;
 
 /** Checks that a pack's manifest is valid, and that its dependencies are present. */
 record ManifestRule(String text) implements ModelRule {
@@ -22,7 +22,9 @@ record ManifestRule(String text) implements ModelRule {
         return Stream.of(
                         Stream.of(manifest.process()).filter(isForeign).map(key -> finding("pack.process", key)),
                         manifest.missingModules().stream().map(id -> finding("pack.module", id)),
-                        manifest.services().stream().filter(isForeign.and(files.isDeployed().negate())).map(key -> finding("pack.service", key)))
+                        manifest.services().stream()
+                                .filter(isForeign.and(files.isDeployed().negate()))
+                                .map(key -> finding("pack.service", key)))
                 .flatMap(Function.identity());
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.ModelFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.conformance.SchemaLocationGuard;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
@@ -101,7 +101,11 @@ public final class ModelRuleChecker {
                 case "dmn" -> readModel(name, content, decisions, findings);
                 case "form" -> readForm(name, content, forms, personal, subjects, findings);
                 case "properties" -> findings.addAll(TextResourceParser.check(name, content));
-                default -> { if (!ModelFiles.isMetadata(name)) { findings.add(new Finding(name, "", "model.file-type", Map.of())); } }
+                default -> {
+                    if (!ModelFiles.isMetadata(name)) {
+                        findings.add(new Finding(name, "", "model.file-type", Map.of()));
+                    }
+                }
             }
         });
         return new ParsedDeployment(processes, decisions, forms, personal, handlerNames, isDeployed);

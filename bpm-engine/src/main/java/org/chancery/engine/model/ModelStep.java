@@ -1,12 +1,12 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.template.TemplateTask;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.template.TemplateTask;
 import org.w3c.dom.Element;
 
 /**

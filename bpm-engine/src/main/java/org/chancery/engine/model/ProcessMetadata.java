@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.template.TemplateTask;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,6 +19,7 @@ import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnScope;
+import org.chancery.engine.template.TemplateTask;
 import org.w3c.dom.Element;
 
 /**

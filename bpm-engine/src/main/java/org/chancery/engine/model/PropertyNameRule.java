@@ -1,17 +1,17 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.template.TaskTemplates;
-import org.chancery.engine.template.TaskTemplate;
-import java.util.stream.Collectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.gate.PublicFacts;
 import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TaskTemplates;
 import org.w3c.dom.Element;
 
 /**
@@ -35,10 +35,11 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             MessageDeclarations.FIELDS,
             MessageDeclarations.RECIPIENT,
             "legalBasis",
-            
             "purpose");
-    private static final Set<String> OF_TEMPLATES = TaskTemplates.all().stream().flatMap(PropertyNameRule::propertyNames).collect(Collectors.toSet());
-private static final List<String> ALL = Stream.of(OF_PROCESS, OF_WORKER, OF_TEMPLATES, OTHERS)
+    private static final Set<String> OF_TEMPLATES = TaskTemplates.all().stream()
+            .flatMap(PropertyNameRule::propertyNames)
+            .collect(Collectors.toSet());
+    private static final List<String> ALL = Stream.of(OF_PROCESS, OF_WORKER, OF_TEMPLATES, OTHERS)
             .flatMap(Set::stream)
             .sorted()
             .toList();
@@ -61,11 +62,17 @@ private static final List<String> ALL = Stream.of(OF_PROCESS, OF_WORKER, OF_TEMP
                     OF_WORKER.contains(name) ? "model.worker-property" : "model.process-property",
                     Map.of("name", name)));
         }
-        List<String> ofTemplate = TemplateRule.calledHandler(owner).flatMap(TaskTemplates::find).stream().flatMap(PropertyNameRule::propertyNames).toList();
-if (!ofTemplate.isEmpty() && OF_TEMPLATES.contains(name) && !ofTemplate.contains(name)) {
-return Stream.of(ModelRule.finding(file, property, "model.unknown-property", Map.of("name", name, "known", String.join(", ", ofTemplate))));
-}
-List<String> similar = ALL.stream()
+        List<String> ofTemplate = TemplateRule.calledHandler(owner).flatMap(TaskTemplates::find).stream()
+                .flatMap(PropertyNameRule::propertyNames)
+                .toList();
+        if (!ofTemplate.isEmpty() && OF_TEMPLATES.contains(name) && !ofTemplate.contains(name)) {
+            return Stream.of(ModelRule.finding(
+                    file,
+                    property,
+                    "model.unknown-property",
+                    Map.of("name", name, "known", String.join(", ", ofTemplate))));
+        }
+        List<String> similar = ALL.stream()
                 .filter(known -> isSimilar(name.toLowerCase(Locale.ROOT), known.toLowerCase(Locale.ROOT)))
                 .toList();
         return ALL.contains(name) || worker && similar.isEmpty()
@@ -87,5 +94,7 @@ List<String> similar = ALL.stream()
                         && name.endsWith(known.substring(known.length() - rest));
     }
 
-private static Stream<String> propertyNames(TaskTemplate template) { return template.properties().stream().map(TaskTemplate.Property::name); }
+    private static Stream<String> propertyNames(TaskTemplate template) {
+        return template.properties().stream().map(TaskTemplate.Property::name);
+    }
 }

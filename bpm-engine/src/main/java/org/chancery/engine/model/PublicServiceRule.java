@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.template.TemplateTask;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,6 +15,7 @@ import org.chancery.engine.ServiceTaskHandler.Effects;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.model.graph.BpmnScope;
+import org.chancery.engine.template.TemplateTask;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 

@@ -1,18 +1,18 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TaskTemplates;
-import org.chancery.engine.template.TemplateTask;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.template.TemplateProperties.InvalidPropertyException;
-import org.w3c.dom.Element;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.TwinTopics;
 import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.template.TaskTemplates;
+import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.template.TemplateProperties.InvalidPropertyException;
+import org.chancery.engine.template.TemplateTask;
+import org.w3c.dom.Element;
 
 /** Validates the properties of a {@link TaskTemplate}. Also rejects tasks that read the twin without a purpose. */
 final class TemplateRule implements ModelRule.ElementRule {
@@ -61,7 +61,8 @@ final class TemplateRule implements ModelRule.ElementRule {
             if (!BpmnDom.is(element, "serviceTask") && !BpmnDom.is(element, "sendTask")) {
                 throw new InvalidPropertyException("place");
             }
-            return template.configure(new TemplateProperties(name -> BpmnDom.property(element, name), () -> firstDepartment(element)));
+            return template.configure(
+                    new TemplateProperties(name -> BpmnDom.property(element, name), () -> firstDepartment(element)));
         });
     }
 

@@ -2,7 +2,6 @@ package org.chancery.engine.modeldiff;
 
 import static org.chancery.engine.ModelXmlParser.tryParse;
 import static org.chancery.engine.modeldiff.ModelChangeReporter.BREAKS;
-import static org.chancery.engine.modeldiff.ModelChangeReporter.OUTCOMES;
 import static org.chancery.engine.modeldiff.ModelChangeReporter.cosmeticIf;
 
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.template.TaskTemplates;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -105,6 +104,7 @@ import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.engine.task.TaskAuthorizationSession;
 import org.chancery.engine.task.TaskGuardParseListener;
 import org.chancery.engine.task.UnclaimableTaskMonitor;
+import org.chancery.engine.template.TaskTemplates;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;

@@ -1,13 +1,13 @@
 package org.chancery.engine.notification;
 
-import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
-import java.util.Map;
-import org.chancery.engine.persistence.CaseRepository;
 import java.sql.Connection;
 import java.time.Instant;
-import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import java.util.Map;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
 
 /** Stores a notice at the end of the transaction, so that it follows the acknowledgement of a new case. */
 record NoticeListener(String caseNumber, Map<String, String> texts, Instant at) implements CommandContextListener {
@@ -21,7 +21,8 @@ record NoticeListener(String caseNumber, Map<String, String> texts, Instant at) 
         Connection connection = TransactionRunner.connection(context);
         NotificationRepository notifications = new NotificationRepository(connection);
         notifications.lockCase(caseNumber);
-        new CaseRepository(connection).findByNumber(caseNumber)
+        new CaseRepository(connection)
+                .findByNumber(caseNumber)
                 .filter(file -> !file.isExOfficio())
                 .ifPresent(file -> notifications.addNotice(file, texts, at));
     }

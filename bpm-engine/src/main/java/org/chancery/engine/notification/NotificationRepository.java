@@ -1,11 +1,11 @@
 package org.chancery.engine.notification;
 
-import java.util.Map;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.NotificationService.CaseNotification;
@@ -42,11 +42,11 @@ record NotificationRepository(Connection connection) {
     }
 
     /** Ignores notices, which report no state. */
-NotifiedState findLatest(String caseNumber) {
+    NotifiedState findLatest(String caseNumber) {
         return Jdbc.first(
                         connection,
                         "select * from CH_NOTIFICATION where CASE_NUMBER_ = ? and TEXT_EN_ is null"
-+ " order by NUMBER_ desc fetch first 1 rows only",
+                                + " order by NUMBER_ desc fetch first 1 rows only",
                         row -> new NotifiedState(
                                 row.getInt("NUMBER_"),
                                 Kind.valueOf(row.getString("KIND_")),
@@ -79,12 +79,13 @@ NotifiedState findLatest(String caseNumber) {
                     state.number() - 1);
         }
         int number = nextNumber(file);
-Jdbc.update(
+        Jdbc.update(
                 connection,
                 "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, PROMISED_AT_,"
                         + " STATUTORY_AT_, PAUSED_AT_, DUE_AT_, WATCH_AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 file.number(),
-                number, file.applicant(),
+                number,
+                file.applicant(),
                 state.kind(),
                 state.status(),
                 at,
@@ -95,22 +96,37 @@ Jdbc.update(
                 due.filter(date ->
                         state.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
         enqueue(file, number, at);
-}
+    }
 
-/** Adds and enqueues a notice. The deadline of the previous notification stays monitored. */
-void addNotice(CaseEntity file, Map<String, String> texts, Instant at) {
-int number = nextNumber(file);
-Jdbc.update(connection, "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, TEXT_ZH_,"
-+ " TEXT_EN_) values (?, ?, ?, ?, ?, ?, ?, ?)", file.number(), number, file.applicant(), Kind.NOTICE, file.status(), at, texts.get("zh-CN"), texts.get("en"));
-enqueue(file, number, at);
-}
+    /** Adds and enqueues a notice. The deadline of the previous notification stays monitored. */
+    void addNotice(CaseEntity file, Map<String, String> texts, Instant at) {
+        int number = nextNumber(file);
+        Jdbc.update(
+                connection,
+                "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, TEXT_ZH_,"
+                        + " TEXT_EN_) values (?, ?, ?, ?, ?, ?, ?, ?)",
+                file.number(),
+                number,
+                file.applicant(),
+                Kind.NOTICE,
+                file.status(),
+                at,
+                texts.get("zh-CN"),
+                texts.get("en"));
+        enqueue(file, number, at);
+    }
 
-private int nextNumber(CaseEntity file) {
-return Jdbc.query(connection, "select count(*) + 1 from CH_NOTIFICATION where CASE_NUMBER_ = ?", row -> row.getInt(1), file.number()).getFirst();
-}
+    private int nextNumber(CaseEntity file) {
+        return Jdbc.query(
+                        connection,
+                        "select count(*) + 1 from CH_NOTIFICATION where CASE_NUMBER_ = ?",
+                        row -> row.getInt(1),
+                        file.number())
+                .getFirst();
+    }
 
-private void enqueue(CaseEntity file, int number, Instant at) {
-for (String channel : new ContactRepository(connection).channels(file.applicant())) {
+    private void enqueue(CaseEntity file, int number, Instant at) {
+        for (String channel : new ContactRepository(connection).channels(file.applicant())) {
             new NotificationOutboxRepository(connection).enqueue(file.number(), number, channel, at);
         }
     }
@@ -181,7 +197,7 @@ for (String channel : new ContactRepository(connection).channels(file.applicant(
         String caseNumber = row.getString("CASE_NUMBER_");
         int number = row.getInt("NUMBER_");
         String english = row.getString("TEXT_EN_");
-return new CaseNotification(
+        return new CaseNotification(
                 caseNumber,
                 number,
                 row.getString("DEFINITION_ID_"),
@@ -190,6 +206,7 @@ return new CaseNotification(
                 Instant.ofEpochMilli(row.getLong("AT_")),
                 Jdbc.instant(row, "DUE_AT_"),
                 Jdbc.instant(row, "READ_AT_").isPresent(),
-                new NotificationOutboxRepository(connection).deliveries(caseNumber, number), english == null ? Map.of() : Map.of("en", english, "zh-CN", row.getString("TEXT_ZH_")));
+                new NotificationOutboxRepository(connection).deliveries(caseNumber, number),
+                english == null ? Map.of() : Map.of("en", english, "zh-CN", row.getString("TEXT_ZH_")));
     }
 }

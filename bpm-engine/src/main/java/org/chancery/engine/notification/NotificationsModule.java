@@ -1,7 +1,5 @@
 package org.chancery.engine.notification;
 
-import org.chancery.engine.template.TemplateExtension;
-import org.chancery.engine.template.TaskTemplate;
 import java.time.InstantSource;
 import java.util.List;
 import org.chancery.engine.Actor;
@@ -12,6 +10,8 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateExtension;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +41,11 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
     }
 
     @Override
-public List<TaskTemplate> taskTemplates() { return List.of(SendNoticeTask.TEMPLATE); }
+    public List<TaskTemplate> taskTemplates() {
+        return List.of(SendNoticeTask.TEMPLATE);
+    }
 
-@Override
+    @Override
     public void onCaseStarted(String caseNumber, InstantSource clock) {
         Context.getCommandContext()
                 .registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));

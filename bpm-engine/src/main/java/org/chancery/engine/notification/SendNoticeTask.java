@@ -1,27 +1,27 @@
 package org.chancery.engine.notification;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.stream.Collectors;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import org.chancery.engine.template.TaskTemplate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.OfficeZone;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TaskTemplate.Property;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.engine.template.TemplateTask;
-import java.math.BigDecimal;
-import java.time.LocalDateTime;
-import org.chancery.engine.gate.OfficeZone;
-import java.util.Set;
-import org.chancery.engine.gate.PersonalValue;
-import java.util.regex.Matcher;
-import org.chancery.engine.template.TaskTemplate.Property;
 
 /**
  * Sends the applicant a notice in the service's own words. {@code {name}} stands for a variable. Notices are stored and
@@ -41,12 +41,17 @@ record SendNoticeTask(Map<String, String> texts) implements TemplateTask {
     private static final Property ENGLISH = Property.required("noticeEn", TEXT);
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
-            "sendNotice", TaskTemplate.Shape.SEND_TASK, List.of(CHINESE, ENGLISH),
+            "sendNotice",
+            TaskTemplate.Shape.SEND_TASK,
+            List.of(CHINESE, ENGLISH),
             task -> new SendNoticeTask(Map.of("zh-CN", parseText(task, CHINESE), "en", parseText(task, ENGLISH))));
 
     private static String parseText(TemplateProperties task, Property property) {
         List<String> names = placeholders(task.get(property)).toList();
-        task.require(property, names.size() <= MAX_PLACEHOLDERS && names.stream().allMatch(name -> name.matches(TemplateProperties.VARIABLE)));
+        task.require(
+                property,
+                names.size() <= MAX_PLACEHOLDERS
+                        && names.stream().allMatch(name -> name.matches(TemplateProperties.VARIABLE)));
         return task.get(property);
     }
 
@@ -70,7 +75,8 @@ record SendNoticeTask(Map<String, String> texts) implements TemplateTask {
         return PLACEHOLDER.matcher(text).replaceAll(found -> {
             String value = format(variables.apply(found.group(1)).orElse(null)).replaceAll("\\p{Cc}", " ");
             boolean fits = value.codePointCount(0, value.length()) <= MAX_VALUE_LENGTH;
-            return Matcher.quoteReplacement(fits ? value : value.substring(0, value.offsetByCodePoints(0, MAX_VALUE_LENGTH - 1)) + "…");
+            return Matcher.quoteReplacement(
+                    fits ? value : value.substring(0, value.offsetByCodePoints(0, MAX_VALUE_LENGTH - 1)) + "…");
         });
     }
 

@@ -1,6 +1,7 @@
 package org.chancery.engine.sandbox;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -41,6 +42,9 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
 
     private static final String NAME = "scenario";
 
+    /** Earlier than any scenario, because a witness does not accept records that go back in time. */
+    private static final Instant SETUP_TIME = Instant.parse("2000-01-01T00:00:00Z");
+
     private final SandboxLedger ledger = new SandboxLedger();
     private final SandboxSubjectKeyStore keys = new SandboxSubjectKeyStore();
     private final StepLimitIdGenerator stepLimit = new StepLimitIdGenerator(ledger::isFull);
@@ -61,7 +65,7 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
     /** @param others the services to deploy alongside the files under test; those that fail validation are skipped */
     public SandboxEngine(EngineConfig node, SandboxServiceLayer.Factory factory, List<ModelFiles> others) {
         nodeClock = node.clock();
-        clock = new IsolatedClock(nodeClock.instant());
+        clock = new IsolatedClock(SETUP_TIME);
         Map<String, FieldValidator> checks = new HashMap<>(node.checks());
         checks.replaceAll((name, check) -> check.withClock(clock));
         EngineConfig config =
@@ -81,6 +85,7 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
                     .ifPresent(new CalendarRecorder(new TransactionRunner(settings), clock)::recordAll);
             deployAll(others);
             baseline = SandboxSnapshot.capture(database, ledger);
+            clock.set(nodeClock.instant());
         } catch (RuntimeException | Error e) {
             database.close();
             throw e;
@@ -130,7 +135,7 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
      * @throws ModelRefused if a node would reject the files
      */
     public void reset(ModelFiles files) {
-        clock.set(nodeClock.instant().truncatedTo(ChronoUnit.MINUTES));
+        clock.set(SETUP_TIME);
         if (hasDeployed(files)) {
             restore(deployed.orElseThrow().snapshot());
         } else {
@@ -141,6 +146,7 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
             deployed = Optional.of(new Deployed(files.hash(), SandboxSnapshot.capture(database, ledger)));
         }
         stepLimit.reset();
+        clock.set(nodeClock.instant().truncatedTo(ChronoUnit.MINUTES));
     }
 
     @Override

@@ -48,10 +48,14 @@ final class SandboxScenarioRun {
             Optional<ScenarioScript.DefaultApplication> defaults,
             Optional<BusinessCalendar> calendar) {
 
-static TestSubject of(ModelFiles files, Optional<BusinessCalendar> calendar) {
-return new TestSubject(files, new ScenarioCoverageAnalyzer(files), ScenarioScript.findSharedDefaults(files.filterBySuffix(ModelFiles.SCENARIO)), calendar);
-}
-}
+        static TestSubject of(ModelFiles files, Optional<BusinessCalendar> calendar) {
+            return new TestSubject(
+                    files,
+                    new ScenarioCoverageAnalyzer(files),
+                    ScenarioScript.findSharedDefaults(files.filterBySuffix(ModelFiles.SCENARIO)),
+                    calendar);
+        }
+    }
 
     /** Returns the first process in the files, preferring one that accepts applications. */
     private String defaultService() {

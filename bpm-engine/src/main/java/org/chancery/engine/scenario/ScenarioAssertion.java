@@ -42,7 +42,7 @@ public record ScenarioAssertion(Line line, ScenarioCase actual, ScenarioTimeForm
                 assertStartsWith(line.argument(1), actual.fact(first).orElse(""));
             case NO_FACT -> assertEqual(Optional.empty(), actual.fact(first));
             case NOTIFIED -> assertNotified();
-case NOTICE -> assertNotice(first);
+            case NOTICE -> assertNotice(first);
             case RECORDED -> assertRecorded(first, events(line.argument(1)));
             case NOT_RECORDED -> assertTrue(!events(line.argument(1)).contains(first), "scenario.recorded");
             case ENDED -> assertEnded();
@@ -157,8 +157,13 @@ case NOTICE -> assertNotice(first);
         }
     }
 
-private void assertNotice(String part) {
-List<String> texts = actual.notifications().flatMap(notice -> notice.texts().values().stream()).sorted().toList();
-if (texts.stream().noneMatch(text -> text.contains(part))) { throw mismatch(part, texts); }
-}
+    private void assertNotice(String part) {
+        List<String> texts = actual.notifications()
+                .flatMap(notice -> notice.texts().values().stream())
+                .sorted()
+                .toList();
+        if (texts.stream().noneMatch(text -> text.contains(part))) {
+            throw mismatch(part, texts);
+        }
+    }
 }

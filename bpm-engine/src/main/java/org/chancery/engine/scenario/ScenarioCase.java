@@ -71,10 +71,12 @@ public final class ScenarioCase {
 
     /** Returns the latest notification of the case's state. */
     public Optional<NotificationService.CaseNotification> latestNotification() {
-return notifications().filter(notification -> notification.kind() != NotificationService.Kind.NOTICE).max(Comparator.comparing(NotificationService.CaseNotification::number));
-}
+        return notifications()
+                .filter(notification -> notification.kind() != NotificationService.Kind.NOTICE)
+                .max(Comparator.comparing(NotificationService.CaseNotification::number));
+    }
 
-Stream<NotificationService.CaseNotification> notifications() {
+    Stream<NotificationService.CaseNotification> notifications() {
         return environment
                 .service(NotificationService.class)
                 .list(ScenarioActors.APPLICANT, NotificationService.MAX_RESULTS)

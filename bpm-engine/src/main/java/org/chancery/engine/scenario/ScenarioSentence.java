@@ -50,7 +50,7 @@ enum ScenarioSentence implements SentenceSyntax {
             "the applicant is told <notice>|the applicant is told <notice>, by <date time>",
             "申请人被告知 <通知>|申请人被告知 <通知> 期限 <日期 时间>"),
     NOTICE("a notice says <text>", "通知中写有 <文字>"),
-NOT_RECORDED("the ledger records no <event>|the ledger records no <event> at <step>", "账本没有 <事件>|账本没有 <事件> 于 <环节>"),
+    NOT_RECORDED("the ledger records no <event>|the ledger records no <event> at <step>", "账本没有 <事件>|账本没有 <事件> 于 <环节>"),
     RECORDED("the ledger records <event>|the ledger records <event> at <step>", "账本记有 <事件>|账本记有 <事件> 于 <环节>"),
     ENDED("the case has ended", "办件已结束"),
     NOT_ENDED("the case goes on", "办件未结束");

@@ -29,7 +29,7 @@ public final class SentenceWording {
     }
 
     /** @param languageTag {@code en}; any other value selects Chinese */
-    List<String> templates(String languageTag) {
+    public List<String> templates(String languageTag) {
         return languageTag.equals("en") ? english : chinese;
     }
 

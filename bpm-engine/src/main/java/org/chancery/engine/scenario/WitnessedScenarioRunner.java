@@ -1,25 +1,25 @@
 package org.chancery.engine.scenario;
 
-import java.util.function.Consumer;
-import org.chancery.engine.conformance.CheckerFindingFormatter;
-import org.chancery.engine.gate.RecordDigests;
-import org.chancery.engine.BusinessCalendar;
-import java.util.stream.LongStream;
-import org.chancery.engine.sandbox.SandboxEngine;
-import java.util.Map;
-import java.util.Optional;
-import org.chancery.engine.ModelFiles;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.HashMap;
-import java.util.ArrayList;
-import org.chancery.engine.conformance.CheckerFinding;
-import org.chancery.engine.conformance.LedgerConformance;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService.Failure;
 import org.chancery.engine.ScenarioService.Reason;
 import org.chancery.engine.ScenarioService.Report;
 import org.chancery.engine.ScenarioService.Result;
+import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.conformance.CheckerFindingFormatter;
+import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.sandbox.SandboxEngine;
 
 /**
  * Runs scenarios on the caller's thread, and checks the public records of each as a witness would. Not thread-safe.
@@ -27,13 +27,15 @@ import org.chancery.engine.ScenarioService.Result;
  * @param others the services that are already deployed in the engine
  * @param locale the language of the witness's findings
  */
-public record WitnessedScenarioRunner(SandboxEngine engine, List<ModelFiles> others, Optional<BusinessCalendar> calendar, Locale locale) {
+public record WitnessedScenarioRunner(
+        SandboxEngine engine, List<ModelFiles> others, Optional<BusinessCalendar> calendar, Locale locale) {
 
     /** @throws EngineException.ModelRefused if the files cannot be deployed */
     public Report run(ModelFiles files, Consumer<Result> progress) {
         SandboxScenarioRun.TestSubject subject = SandboxScenarioRun.TestSubject.of(files, calendar);
         Map<String, byte[]> models = new HashMap<>();
-        Stream.concat(Stream.of(files), others.stream()).flatMap(pack -> pack.resources().values().stream())
+        Stream.concat(Stream.of(files), others.stream())
+                .flatMap(pack -> pack.resources().values().stream())
                 .forEach(file -> models.put(RecordDigests.hash(file), file));
         List<Result> results = new ArrayList<>();
         files.filterBySuffix(ModelFiles.SCENARIO).forEach((file, text) -> {
@@ -41,7 +43,8 @@ public record WitnessedScenarioRunner(SandboxEngine engine, List<ModelFiles> oth
             if (!scenario.definesOnlyDefaults()) {
                 results.add(DefaultScenarioService.findStaticFailure(scenario)
                         .map(failure -> DefaultScenarioService.failed(file, failure))
-                        .orElseGet(() -> checkRecords(new SandboxScenarioRun(engine, subject).execute(file, scenario), models)));
+                        .orElseGet(() ->
+                                checkRecords(new SandboxScenarioRun(engine, subject).execute(file, scenario), models)));
                 progress.accept(results.getLast());
             }
         });
@@ -58,9 +61,14 @@ public record WitnessedScenarioRunner(SandboxEngine engine, List<ModelFiles> oth
         List<Reason> reasons = LongStream.range(0, engine.ledger().head().size())
                 .mapToObj(leaf -> witness.read(leaf, engine.ledger().leaf(leaf).publicPart()))
                 .flatMap(List::stream)
-                .filter(found -> found.kind() == CheckerFinding.Kind.DEVIATION || found.kind() == CheckerFinding.Kind.NOT_JUDGED)
-                .map(found -> new Reason(found.element(), "scenario.not-certified", Map.of("text", messages.format(found))))
+                .filter(found ->
+                        found.kind() == CheckerFinding.Kind.DEVIATION || found.kind() == CheckerFinding.Kind.NOT_JUDGED)
+                .map(found ->
+                        new Reason(found.element(), "scenario.not-certified", Map.of("text", messages.format(found))))
                 .toList();
-        return reasons.isEmpty() ? result : new Result(result.file(), Optional.of(new Failure(0, "", reasons)), result.reached(), result.millis());
+        return reasons.isEmpty()
+                ? result
+                : new Result(
+                        result.file(), Optional.of(new Failure(0, "", reasons)), result.reached(), result.millis());
     }
 }

@@ -58,9 +58,11 @@ public final class CaseSlaClock {
         return save(history, businessCalendar).provisional();
     }
 
-    public boolean isStarted() { return stored.flatMap(StoredClock::history).isPresent(); }
+    public boolean isStarted() {
+        return stored.flatMap(StoredClock::history).isPresent();
+    }
 
-/** Sets fixed deadlines on a case without a clock. */
+    /** Sets fixed deadlines on a case without a clock. */
     public void setFixedDeadlines(Instant promised, Instant statutory) {
         if (isStarted()) {
             throw new IllegalStateException("cannot set fixed deadlines on a case that has a clock");

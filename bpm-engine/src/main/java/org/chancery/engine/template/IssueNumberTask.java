@@ -1,11 +1,11 @@
 package org.chancery.engine.template;
 
-import org.chancery.engine.expression.StaticType;
-import java.util.Map;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.expression.StaticType;
 import org.chancery.engine.template.TaskTemplate.Property;
 
 /** Issues the next number of a register and records it for the case. A repeated step keeps its number. */
@@ -16,7 +16,9 @@ public record IssueNumberTask(String register, String prefix, String numberIn) i
     private static final Property NUMBER_IN = Property.required("numberIn", TemplateProperties.VARIABLE);
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
-            "issue", TaskTemplate.Shape.SERVICE_TASK, List.of(REGISTER, PREFIX, NUMBER_IN),
+            "issue",
+            TaskTemplate.Shape.SERVICE_TASK,
+            List.of(REGISTER, PREFIX, NUMBER_IN),
             task -> new IssueNumberTask(task.get(REGISTER), task.find(PREFIX).orElse(""), task.getTarget(NUMBER_IN)));
 
     /** Prevents models from accessing the registers of the engine and of Java handlers. */
@@ -25,11 +27,13 @@ public record IssueNumberTask(String register, String prefix, String numberIn) i
     @Override
     public void run(Context context) {
         String name = REGISTER_PREFIX + register;
-        Optional<String> owner = context.variable(numberIn).flatMap(number -> context.registers().find(name, number.toString()));
+        Optional<String> owner =
+                context.variable(numberIn).flatMap(number -> context.registers().find(name, number.toString()));
         if (owner.filter(context.caseNumber()::equals).isPresent()) {
             return;
         }
-        String number = prefix + String.format(Locale.ROOT, "%06d", context.registers().next(name));
+        String number =
+                prefix + String.format(Locale.ROOT, "%06d", context.registers().next(name));
         if (!context.registers().putIfAbsent(name, number, context.caseNumber())) {
             throw new IllegalStateException("the register " + register + " already contains this number");
         }

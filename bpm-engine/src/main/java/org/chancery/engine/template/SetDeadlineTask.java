@@ -1,10 +1,10 @@
 package org.chancery.engine.template;
 
-import org.chancery.engine.expression.StaticType;
-import java.util.Map;
 import java.time.Instant;
-import org.chancery.engine.SlaPolicy;
 import java.util.List;
+import java.util.Map;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.expression.StaticType;
 import org.chancery.engine.template.TaskTemplate.Property;
 
 /**
@@ -13,7 +13,8 @@ import org.chancery.engine.template.TaskTemplate.Property;
  *
  * @param restart whether it replaces a deadline that the variable already holds
  */
-public record SetDeadlineTask(SlaPolicy.Days period, String deadlineIn, boolean restart, Display showAs) implements TemplateTask {
+public record SetDeadlineTask(SlaPolicy.Days period, String deadlineIn, boolean restart, Display showAs)
+        implements TemplateTask {
 
     /** Which of the case's own deadlines it becomes, unless the case has a legal clock. */
     public enum Display {
@@ -24,12 +25,17 @@ public record SetDeadlineTask(SlaPolicy.Days period, String deadlineIn, boolean 
 
     private static final Property PERIOD = Property.required("period", TemplateProperties.PERIOD);
     private static final Property DEADLINE_IN = Property.required("deadlineIn", TemplateProperties.VARIABLE);
-    private static final Property SHOW_AS = Property.optional("showAs", "PROMISED|BOTH").withChoices("caseDeadlines");
+    private static final Property SHOW_AS =
+            Property.optional("showAs", "PROMISED|BOTH").withChoices("caseDeadlines");
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
-            "setDeadline", TaskTemplate.Shape.SERVICE_TASK, List.of(PERIOD, DEADLINE_IN, StartClockTask.RESTART, SHOW_AS),
+            "setDeadline",
+            TaskTemplate.Shape.SERVICE_TASK,
+            List.of(PERIOD, DEADLINE_IN, StartClockTask.RESTART, SHOW_AS),
             task -> new SetDeadlineTask(
-                    TemplateProperties.parsePeriod(task.get(PERIOD)), task.getTarget(DEADLINE_IN), task.isTrue(StartClockTask.RESTART),
+                    TemplateProperties.parsePeriod(task.get(PERIOD)),
+                    task.getTarget(DEADLINE_IN),
+                    task.isTrue(StartClockTask.RESTART),
                     task.find(SHOW_AS).map(Display::valueOf).orElse(Display.NONE)));
 
     @Override
@@ -39,7 +45,11 @@ public record SetDeadlineTask(SlaPolicy.Days period, String deadlineIn, boolean 
                 : context.calendar().deadline(context.now(), period, List.of());
         context.setVariable(deadlineIn, due);
         if (showAs != Display.NONE && !context.hasClock()) {
-            context.setDeadlines(due, context.statutoryDeadline().filter(later -> showAs == Display.PROMISED && later.isAfter(due)).orElse(due));
+            context.setDeadlines(
+                    due,
+                    context.statutoryDeadline()
+                            .filter(later -> showAs == Display.PROMISED && later.isAfter(due))
+                            .orElse(due));
         }
     }
 

@@ -1,10 +1,10 @@
 package org.chancery.engine.template;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import java.util.List;
-import org.chancery.engine.template.TaskTemplate.Property;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.template.TaskTemplate.Property;
 
 /** Sets the public status of the case, which notifies the applicant. */
 public record SetStatusTask(Status status) implements TemplateTask {
@@ -14,7 +14,10 @@ public record SetStatusTask(Status status) implements TemplateTask {
             .withChoices("statuses");
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
-            "notify", TaskTemplate.Shape.SEND_TASK, List.of(STATUS), task -> new SetStatusTask(Status.valueOf(task.get(STATUS))));
+            "notify",
+            TaskTemplate.Shape.SEND_TASK,
+            List.of(STATUS),
+            task -> new SetStatusTask(Status.valueOf(task.get(STATUS))));
 
     @Override
     public void run(Context context) {

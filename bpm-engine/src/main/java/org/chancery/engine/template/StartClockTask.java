@@ -1,17 +1,17 @@
 package org.chancery.engine.template;
 
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.EnumMap;
-import org.chancery.engine.SlaPolicy;
 import java.util.List;
-import java.util.stream.Stream;
-import org.chancery.engine.expression.StaticType;
-import java.util.regex.Pattern;
+import java.util.Map;
 import java.util.regex.Matcher;
-import org.chancery.engine.template.TaskTemplate.Property;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
 import org.chancery.engine.SlaPolicy.PauseReason;
+import org.chancery.engine.expression.StaticType;
+import org.chancery.engine.template.TaskTemplate.Property;
 
 /**
  * Starts the legal clock.
@@ -24,19 +24,23 @@ public record StartClockTask(SlaPolicy limits, boolean restart) implements Templ
     public static final String PROVISIONAL = "calendarProvisional";
 
     private static final String COUNT = "[1-9]\\d{0,2}";
-    private static final Pattern PAUSE = Pattern.compile("(%s) *= *(%s)".formatted(
-            Stream.of(PauseReason.values()).map(PauseReason::name).collect(Collectors.joining("|")), TemplateProperties.PERIOD));
+    private static final Pattern PAUSE = Pattern.compile("(%s) *= *(%s)"
+            .formatted(
+                    Stream.of(PauseReason.values()).map(PauseReason::name).collect(Collectors.joining("|")),
+                    TemplateProperties.PERIOD));
 
     private static final Property PROMISED = Property.required("promised", TemplateProperties.PERIOD);
     private static final Property STATUTORY = Property.required("statutory", TemplateProperties.PERIOD);
-    private static final Property OFFICE = Property.optional("office", TemplateProperties.CODE).withChoices("departments");
+    private static final Property OFFICE =
+            Property.optional("office", TemplateProperties.CODE).withChoices("departments");
     private static final Property EXTENSION = Property.optional("extensionDays", COUNT);
     private static final Property WARNING = Property.optional("warningDays", COUNT);
     private static final Property PAUSES = Property.optional("pauseReasons", ".{1,400}");
     static final Property RESTART = Property.optional("restart", "true|false").withChoices("yesOrNo");
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
-            "startLegalClock", TaskTemplate.Shape.SERVICE_TASK,
+            "startLegalClock",
+            TaskTemplate.Shape.SERVICE_TASK,
             List.of(PROMISED, STATUTORY, OFFICE, EXTENSION, WARNING, PAUSES, RESTART),
             task -> new StartClockTask(parsePolicy(task), task.isTrue(RESTART)));
 
@@ -48,7 +52,10 @@ public record StartClockTask(SlaPolicy limits, boolean restart) implements Templ
         task.require(PROMISED, mayEndEarlier || promised.count() <= statutory.count());
         String office = task.find(OFFICE).or(task.department()).orElse("");
         task.require(OFFICE, office.matches(OFFICE.pattern()));
-        return new SlaPolicy(office, promised, statutory,
+        return new SlaPolicy(
+                office,
+                promised,
+                statutory,
                 task.find(EXTENSION).map(Integer::valueOf).orElse(0),
                 task.find(WARNING).map(Integer::valueOf).orElse(1),
                 parsePauses(task));
@@ -56,10 +63,12 @@ public record StartClockTask(SlaPolicy limits, boolean restart) implements Templ
 
     private static Map<PauseReason, Days> parsePauses(TemplateProperties task) {
         Map<PauseReason, Days> pauses = new EnumMap<>(PauseReason.class);
-        for (String item : task.find(PAUSES).map(list -> List.of(list.split(","))).orElse(List.of())) {
+        for (String item :
+                task.find(PAUSES).map(list -> List.of(list.split(","))).orElse(List.of())) {
             Matcher pause = PAUSE.matcher(item.strip());
             task.require(PAUSES, pause.matches());
-            Days earlier = pauses.put(PauseReason.valueOf(pause.group(1)), TemplateProperties.parsePeriod(pause.group(2)));
+            Days earlier =
+                    pauses.put(PauseReason.valueOf(pause.group(1)), TemplateProperties.parsePeriod(pause.group(2)));
             task.require(PAUSES, earlier == null);
         }
         return pauses;
@@ -79,6 +88,12 @@ public record StartClockTask(SlaPolicy limits, boolean restart) implements Templ
 
     @Override
     public Map<String, StaticType> outputs() {
-        return Map.of(SlaPolicy.PROMISED_DUE, StaticType.DATE, SlaPolicy.STATUTORY_DUE, StaticType.DATE, PROVISIONAL, StaticType.BOOLEAN);
+        return Map.of(
+                SlaPolicy.PROMISED_DUE,
+                StaticType.DATE,
+                SlaPolicy.STATUTORY_DUE,
+                StaticType.DATE,
+                PROVISIONAL,
+                StaticType.BOOLEAN);
     }
 }

@@ -1,7 +1,8 @@
 package org.chancery.engine.template;
 
-import java.util.function.Function;
 import java.util.List;
+import java.util.function.Function;
+
 /**
  * A kind of step that a service task or send task calls as {@code ${name}} and configures with extension properties.
  * The editor shows it with the texts {@code template.NAME} and {@code template.NAME.hint}.
@@ -43,7 +44,9 @@ public record TaskTemplate(
         for (Property property : properties) {
             values.require(
                     property,
-                    values.find(property).map(value -> value.matches(property.pattern())).orElse(!property.required()));
+                    values.find(property)
+                            .map(value -> value.matches(property.pattern()))
+                            .orElse(!property.required()));
         }
         return factory.apply(values);
     }

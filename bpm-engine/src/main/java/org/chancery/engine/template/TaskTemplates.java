@@ -1,16 +1,21 @@
 package org.chancery.engine.template;
 
-import java.util.stream.Stream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineModules;
-import java.util.List;
+
 /** The templates of the engine and of the installed modules. Thread-safe. */
 public final class TaskTemplates {
 
     private static final List<TaskTemplate> ALL = Stream.concat(
-                    Stream.of(IssueNumberTask.TEMPLATE, SetStatusTask.TEMPLATE, StartClockTask.TEMPLATE, SetDeadlineTask.TEMPLATE),
+                    Stream.of(
+                            IssueNumberTask.TEMPLATE,
+                            SetStatusTask.TEMPLATE,
+                            StartClockTask.TEMPLATE,
+                            SetDeadlineTask.TEMPLATE),
                     EngineModules.implementing(TemplateExtension.class).stream()
                             .flatMap(module -> module.taskTemplates().stream()))
             .toList();

@@ -1,7 +1,8 @@
 package org.chancery.engine.template;
 
-import org.chancery.engine.EngineModule;
 import java.util.List;
+import org.chancery.engine.EngineModule;
+
 /** A module that provides task templates. Their texts are in its message bundles. */
 public interface TemplateExtension extends EngineModule {
 

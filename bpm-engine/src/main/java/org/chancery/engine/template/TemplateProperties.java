@@ -1,12 +1,12 @@
 package org.chancery.engine.template;
 
-import java.util.function.Supplier;
-import org.chancery.engine.form.FormSchema;
-import java.util.Set;
-import java.util.Optional;
-import java.util.function.Function;
-import org.chancery.engine.SlaPolicy;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.template.TaskTemplate.Property;
 
 /**
@@ -45,7 +45,8 @@ public record TemplateProperties(Function<String, Optional<String>> values, Supp
         require(
                 property,
                 !FormSchema.RESERVED.contains(name)
-                        && !Set.of(SlaPolicy.PROMISED_DUE, SlaPolicy.STATUTORY_DUE).contains(name));
+                        && !Set.of(SlaPolicy.PROMISED_DUE, SlaPolicy.STATUTORY_DUE)
+                                .contains(name));
         return name;
     }
 
@@ -64,6 +65,7 @@ public record TemplateProperties(Function<String, Optional<String>> values, Supp
     public static SlaPolicy.Days parsePeriod(String period) {
         String[] parts = period.toUpperCase(Locale.ROOT).split(" ");
         return new SlaPolicy.Days(
-                Integer.parseInt(parts[0]), parts.length == 1 ? SlaPolicy.Kind.WORKING : SlaPolicy.Kind.valueOf(parts[1]));
+                Integer.parseInt(parts[0]),
+                parts.length == 1 ? SlaPolicy.Kind.WORKING : SlaPolicy.Kind.valueOf(parts[1]));
     }
 }

@@ -1,9 +1,10 @@
 package org.chancery.engine.template;
 
-import org.chancery.engine.ServiceTaskHandler;
-import org.chancery.engine.expression.StaticType;
 import java.util.Map;
 import java.util.Set;
+import org.chancery.engine.ServiceTaskHandler;
+import org.chancery.engine.expression.StaticType;
+
 /**
  * A {@link TaskTemplate} with the properties of one task. Implement it as a record: a backtest reuses a task's recorded
  * results only if both versions of the task are equal.

@@ -1,20 +1,21 @@
 package org.chancery.engine.workbench;
 
-import org.chancery.engine.ModelCheckService;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.chancery.engine.Actor;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.FieldValidator;
-import org.chancery.engine.sandbox.SandboxEngine;
-import java.util.Map;
-import org.chancery.engine.Actor;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
-import java.time.Clock;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.engine.scenario.WitnessedScenarioRunner;
-import java.util.List;
-import java.util.Set;
-import java.util.Locale;
+
 /** Checks and tests a service's files without a node, in an in-memory engine. Not thread-safe. */
 public final class OfflineWorkbench implements AutoCloseable {
 
@@ -33,7 +34,8 @@ public final class OfflineWorkbench implements AutoCloseable {
      * @param bundles provide the calendar and the handlers, but are not deployed
      * @param others the services to deploy first; invalid ones are skipped
      */
-    public OfflineWorkbench(Clock clock, List<ServiceBundle> bundles, Map<String, FieldValidator> checks, List<ModelFiles> others) {
+    public OfflineWorkbench(
+            Clock clock, List<ServiceBundle> bundles, Map<String, FieldValidator> checks, List<ModelFiles> others) {
         this.config = new EngineConfig("check", new EngineConfig.Database.Memory(), clock, bundles, checks, false);
         this.others = List.copyOf(others);
         this.engine = new SandboxEngine(config, SandboxEngineBootstrap::new, others);

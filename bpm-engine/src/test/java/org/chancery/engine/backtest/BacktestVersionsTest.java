@@ -117,5 +117,20 @@ class BacktestVersionsTest {
                                 closing.plus(Duration.ofDays(5 + 2 + 3)).toString(),
                                 closing.plus(Duration.ofDays(5)).toString()),
                         new Difference(new Change(Kind.LATE, "promised"), "kept", "missed"));
+
+        // a template with a shorter pause and a longer extension
+        String statutory = "<camunda:property name=\"statutory\"";
+        run = fixture.backtest(
+                SubsidyModels.withEditedProcess(
+                        statutory,
+                        "<camunda:property name='pauseReasons' value='HEARING=1'/><camunda:property name='extensionDays' value='7'/>"
+                                + statutory),
+                submitted);
+        assertThat(fixture.backtests().cases(ANALYST, run.id()))
+                .flatExtracting(CaseResult::differences)
+                .contains(new Difference(
+                        new Change(Kind.DEADLINE, "statutory"),
+                        closing.plus(Duration.ofDays(5 + 2 + 3)).toString(),
+                        closing.plus(Duration.ofDays(5 + 1 + 7)).toString()));
     }
 }

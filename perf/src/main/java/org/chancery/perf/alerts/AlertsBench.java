@@ -1,6 +1,5 @@
 package org.chancery.perf.alerts;
 
-import org.chancery.processes.ShippedPacks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +19,7 @@ import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.alerting.AlertDryRun;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
 import org.chancery.ledger.Sha256;
+import org.chancery.processes.ShippedPacks;
 
 /**
  * {@code ./chancery bench alerts [DAYS [SEED [DEVICES]]]}: runs labelled days of the synthetic city through the twin's

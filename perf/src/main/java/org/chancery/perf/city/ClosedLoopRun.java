@@ -1,6 +1,5 @@
 package org.chancery.perf.city;
 
-import org.chancery.processes.ShippedPacks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +30,7 @@ import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.LegalClock;
 
 /**

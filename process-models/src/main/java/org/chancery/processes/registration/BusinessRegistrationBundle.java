@@ -1,19 +1,11 @@
 package org.chancery.processes.registration;
 
-import org.chancery.processes.ShippedPacks;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.ServiceTaskHandler.Effects;
-import org.chancery.processes.LegalBusinessCalendar;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.LegalClock;
 
 /** Assembles the business registration service for deployment at startup. */
@@ -21,8 +13,6 @@ public final class BusinessRegistrationBundle {
 
     /** Process key. */
     public static final String KEY = "est";
-
-    
 
     private BusinessRegistrationBundle() {}
 
@@ -57,8 +47,4 @@ public final class BusinessRegistrationBundle {
         context.setStatus(Status.WITHDRAWN);
         context.setVariable("closed", true);
     }
-
-
-
-
 }

@@ -81,8 +81,8 @@ class BusinessRegistrationScenarioIT {
 
     /** Returns the ids of the model's gateways, decisions and boundary events, and of their outgoing flows. */
     private static List<String> branchElementIds() {
-        try (InputStream model =
-                BusinessRegistrationBundle.class.getResourceAsStream("/org/chancery/packs/business-registration/est.bpmn")) {
+        try (InputStream model = BusinessRegistrationBundle.class.getResourceAsStream(
+                "/org/chancery/packs/business-registration/est.bpmn")) {
             String text = new String(model.readAllBytes(), StandardCharsets.UTF_8);
             List<String> nodes = ids(text, "(?:\\w+Gateway|businessRuleTask|boundaryEvent) id=\"([-\\w]+)\"");
             assertThat(nodes).hasSizeGreaterThan(10);

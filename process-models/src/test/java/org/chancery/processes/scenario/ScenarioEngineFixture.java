@@ -2,9 +2,7 @@ package org.chancery.processes.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.Actor;
@@ -184,11 +181,12 @@ public final class ScenarioEngineFixture implements AutoCloseable {
 
     /** Runs the scenarios of a service in the current Maven module as an analyst would, and asserts that all pass. */
     public static ScenarioService.Report runShipped(Engine engine, ServiceBundle service) {
-        
+
         ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
         ScenarioService.Report report = engine.service(ScenarioService.class).run(UngatedEngineFixture.ANALYST, files);
         assertThat(report.results())
-                .isNotEmpty().hasSameSizeAs(scenarios(service))
+                .isNotEmpty()
+                .hasSameSizeAs(scenarios(service))
                 .allSatisfy(
                         result -> assertThat(result.failure()).as(result.file()).isEmpty());
         return report;

@@ -1,7 +1,7 @@
 package org.chancery.console.editor;
 
-import org.chancery.engine.template.TaskTemplates;
 import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TaskTemplates;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,19 +13,30 @@ final class ElementTemplateWriter {
     /** Appends the installed templates with their required properties. */
     static ArrayNode addTemplates(ArrayNode templates) {
         for (TaskTemplate template : TaskTemplates.all()) {
-            ObjectNode json = templates.addObject().put("id", "org.chancery." + template.name()).put("version", 1)
-                    .put("name", "template." + template.name()).put("entriesVisible", true);
+            ObjectNode json = templates
+                    .addObject()
+                    .put("id", "org.chancery." + template.name())
+                    .put("version", 1)
+                    .put("name", "template." + template.name())
+                    .put("entriesVisible", true);
             json.putArray("appliesTo").add("bpmn:Task");
-            json.putObject("elementType").put("value", template.shape() == TaskTemplate.Shape.SEND_TASK ? "bpmn:SendTask" : "bpmn:ServiceTask");
+            json.putObject("elementType")
+                    .put(
+                            "value",
+                            template.shape() == TaskTemplate.Shape.SEND_TASK ? "bpmn:SendTask" : "bpmn:ServiceTask");
             ArrayNode fields = json.putArray("properties");
             addField(fields, "Hidden", "property", "camunda:type");
             addField(fields, "Hidden", "property", "camunda:topic");
             addField(fields, "Hidden", "property", "camunda:delegateExpression").put("value", call(template));
-            template.properties().stream().filter(TaskTemplate.Property::required).forEach(property -> {
-                String type = property.choices().isEmpty() ? "String" : "Dropdown";
-                withChoices(addField(fields, type, "camunda:property", property.name()), property)
-                        .put("label", "property." + property.name()).putObject("constraints").put("notEmpty", true);
-            });
+            template.properties().stream()
+                    .filter(TaskTemplate.Property::required)
+                    .forEach(property -> {
+                        String type = property.choices().isEmpty() ? "String" : "Dropdown";
+                        withChoices(addField(fields, type, "camunda:property", property.name()), property)
+                                .put("label", "property." + property.name())
+                                .putObject("constraints")
+                                .put("notEmpty", true);
+                    });
         }
         return templates;
     }

@@ -1,13 +1,10 @@
 package org.chancery.console.editor;
 
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
-import java.util.List;
-import tools.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
@@ -16,15 +13,19 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.ModelFiles;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Builds the BPMN modeller's options: messages, element templates, extension properties and selectable values. */
 final class ProcessEditorOptions {
 
-    private static final JsonNode TEMPLATES = ElementTemplateWriter.addTemplates(loadJson("element-templates.json") );
-    private static final JsonNode PROPERTIES = ElementTemplateWriter.addProperties(loadJson("extension-properties.json") );
+    private static final JsonNode TEMPLATES = ElementTemplateWriter.addTemplates(loadJson("element-templates.json"));
+    private static final JsonNode PROPERTIES =
+            ElementTemplateWriter.addProperties(loadJson("extension-properties.json"));
     private static final Pattern CANDIDATE_GROUP = Pattern.compile(":candidateGroups=[\"']([\\w-]{1,40})[\"']");
 
     private ProcessEditorOptions() {}
@@ -33,21 +34,30 @@ final class ProcessEditorOptions {
     static Map<String, Object> of(ModelFiles files, Set<String> staffed, Locale language) {
         Map<String, String> messages = messagesWithPrefix("org.chancery.console.editor.process", "", language);
         for (String bundle : EngineModules.collect(EngineModule::messageBundles)) {
-for (String prefix : List.of("template.", "property.")) { messagesWithPrefix(bundle, prefix, language).forEach((key, text) -> messages.put(prefix + key, text)); }
-}
-Map<String, String> statusTexts = messagesWithPrefix("org.chancery.console.messages", "status.", language);
+            for (String prefix : List.of("template.", "property.")) {
+                messagesWithPrefix(bundle, prefix, language).forEach((key, text) -> messages.put(prefix + key, text));
+            }
+        }
+        Map<String, String> statusTexts = messagesWithPrefix("org.chancery.console.messages", "status.", language);
         Map<String, String> statuses = new LinkedHashMap<>();
         for (CaseService.Status status : CaseService.Status.values()) {
             statuses.put(status.name(), statusTexts.get(status.name()));
         }
         Map<String, Map<String, String>> choices = Map.of(
-                "forms", DraftDeclarations.findForms(files),
-                "decisions", DraftDeclarations.find(files.filterBySuffix(".dmn").values(), "decision"),
+                "forms",
+                DraftDeclarations.findForms(files),
+                "decisions",
+                DraftDeclarations.find(files.filterBySuffix(".dmn").values(), "decision"),
                 "processes",
-                        DraftDeclarations.find(files.filterBySuffix(".bpmn").values(), "process"),
-                "departments", departments(files, staffed, language),
-                "statuses", statuses, "caseDeadlines", new TreeMap<>(Map.of("PROMISED", messages.get("own.promisedDue"), "BOTH", messages.get("own.bothDue"))),
-                "yesOrNo", new TreeMap<>(Map.of("true", messages.get("own.yes"), "false", messages.get("own.no"))));
+                DraftDeclarations.find(files.filterBySuffix(".bpmn").values(), "process"),
+                "departments",
+                departments(files, staffed, language),
+                "statuses",
+                statuses,
+                "caseDeadlines",
+                new TreeMap<>(Map.of("PROMISED", messages.get("own.promisedDue"), "BOTH", messages.get("own.bothDue"))),
+                "yesOrNo",
+                new TreeMap<>(Map.of("true", messages.get("own.yes"), "false", messages.get("own.no"))));
         return Map.of(
                 "language", language.getLanguage(),
                 "words", messages,

@@ -27,8 +27,10 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
      *     {@code status.STATUS}, such as the legal remedy against a refusal, is added when the status changes
      */
     public List<String> sentences(CaseNotification notification, Map<String, String> modelTexts, Locale locale) {
-        if (notification.kind() == Kind.NOTICE) { return List.of(notification.texts().get(locale.getLanguage().equals("en") ? "en" : "zh-CN")); }
-List<String> sentences = new ArrayList<>();
+        if (notification.kind() == Kind.NOTICE) {
+            return List.of(notification.texts().get(locale.getLanguage().equals("en") ? "en" : "zh-CN"));
+        }
+        List<String> sentences = new ArrayList<>();
         sentences.add(modelTexts.getOrDefault(
                 "notice." + notification.kind(),
                 texts.getTranslation("notification." + notification.kind() + ".next", locale)));

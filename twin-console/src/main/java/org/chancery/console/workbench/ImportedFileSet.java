@@ -1,21 +1,20 @@
 package org.chancery.console.workbench;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
-import org.chancery.engine.PackManifest;
-import org.chancery.engine.ModelFiles;
-import java.util.Set;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.PackManifest;
 
 /**
  * An immutable set of files to be imported into a draft.
@@ -38,7 +37,7 @@ public record ImportedFileSet(SortedMap<String, ImportedFile> files, SortedSet<S
     public ImportedFileSet with(String name, byte[] content) throws ImportException {
         SortedMap<String, ImportedFile> merged = new TreeMap<>(files);
         SortedSet<String> allSkipped = new TreeSet<>(skipped);
-if (name.endsWith(".zip")) {
+        if (name.endsWith(".zip")) {
             merged.putAll(unpack(content, allSkipped));
         } else if (ModelFiles.isSupported(baseName(name))) {
             merged.put(baseName(name), ImportedFile.of(name, content));
@@ -66,8 +65,10 @@ if (name.endsWith(".zip")) {
                 }
                 String name = baseName(entry.getName());
                 if (!ModelFiles.isSupported(name) || name.equals(ModelFiles.README) && found.containsKey(name)) {
-if (name.matches("[^.].{0,254}") && skipped.size() < DraftService.MAX_FILES) { skipped.add(name); }
-} else if ( found.put(name, ImportedFile.of(name, content)) != null) {
+                    if (name.matches("[^.].{0,254}") && skipped.size() < DraftService.MAX_FILES) {
+                        skipped.add(name);
+                    }
+                } else if (found.put(name, ImportedFile.of(name, content)) != null) {
                     throw new ImportException("twice");
                 }
             }
@@ -91,10 +92,12 @@ if (name.matches("[^.].{0,254}") && skipped.size() < DraftService.MAX_FILES) { s
     }
 
     /** Returns the key of the main process. */
-public Optional<String> serviceKey() { return ModelFiles.of(texts()).manifest().map(PackManifest::process).or(this::guessServiceKey); }
+    public Optional<String> serviceKey() {
+        return ModelFiles.of(texts()).manifest().map(PackManifest::process).or(this::guessServiceKey);
+    }
 
-/** Returns the first process with a start form, else the first executable one, else the first. */
-private Optional<String> guessServiceKey() {
+    /** Returns the first process with a start form, else the first executable one, else the first. */
+    private Optional<String> guessServiceKey() {
         return files.values().stream()
                 .flatMap(file -> file.processes().stream())
                 .min(Comparator.comparing((ImportedFile.ProcessInfo process) -> !process.hasStartForm())

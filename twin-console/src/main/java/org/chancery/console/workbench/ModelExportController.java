@@ -1,14 +1,9 @@
 package org.chancery.console.workbench;
 
 import jakarta.annotation.security.PermitAll;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDateTime;
-import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
@@ -27,7 +22,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @PermitAll
 class ModelExportController {
-
 
     private final Engine engine;
 
@@ -62,5 +56,4 @@ class ModelExportController {
                                 .toString())
                 .body(PackArchiveWriter.zip(files));
     }
-
 }

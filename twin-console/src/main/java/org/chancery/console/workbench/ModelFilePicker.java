@@ -56,7 +56,7 @@ class ModelFilePicker extends Div {
                             item.add(new Span(" " + getTranslation("workbench.import." + note.code(), note.detail()))));
             fileList.add(item);
         });
-imported.skipped().forEach(file -> fileList.add(new ListItem(new Code(file), new Span(" " + text("skipped")))));
+        imported.skipped().forEach(file -> fileList.add(new ListItem(new Code(file), new Span(" " + text("skipped")))));
     }
 
     private void showError(String message) {

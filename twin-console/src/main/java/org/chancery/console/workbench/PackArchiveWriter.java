@@ -1,21 +1,22 @@
 package org.chancery.console.workbench;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import java.nio.charset.StandardCharsets;
-import java.io.IOException;
-import java.time.LocalDateTime;
-import java.io.ByteArrayOutputStream;
-import java.util.Map;
 import org.chancery.engine.ModelFiles;
+
 /** Writes a service's files, byte for byte, as a reproducible ZIP archive. */
 public final class PackArchiveWriter {
 
     private static final LocalDateTime FIXED_TIMESTAMP = LocalDateTime.of(2000, 1, 1, 0, 0);
 
-private PackArchiveWriter() {}
+    private PackArchiveWriter() {}
 
-public     static byte[] zip(ModelFiles files) throws IOException {
+    public static byte[] zip(ModelFiles files) throws IOException {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(archive)) {
             for (Map.Entry<String, String> file : files.texts().entrySet()) {

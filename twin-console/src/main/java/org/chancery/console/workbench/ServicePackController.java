@@ -1,34 +1,34 @@
 package org.chancery.console.workbench;
 
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelCheckService;
-import java.time.LocalDate;
-import org.springframework.web.bind.annotation.RestController;
-import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.DraftService;
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
-import org.chancery.engine.Actor;
-import java.util.Map;
-import java.util.Optional;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.WorkbenchServices;
-import org.springframework.web.bind.annotation.GetMapping;
-import java.util.List;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import java.util.HashSet;
-import java.util.Set;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.chancery.engine.ReleaseService;
-import java.util.Objects;
 import java.io.IOException;
-import org.springframework.web.bind.annotation.PathVariable;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.engine.Actor;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef.DeployedVersion;
 import org.chancery.engine.ModelRevisionRef.DraftRevision;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ReleaseService;
+import org.chancery.engine.WorkbenchServices;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
-import io.swagger.v3.oas.annotations.Operation;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 /** Exports and proposes service packs, for {@code chancery service}. A second person approves in the workbench. */
 @RestController
@@ -62,15 +62,19 @@ class ServicePackController {
     @Operation(summary = "A service's active version with its scenarios, or one of its drafts")
     @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
     @GetMapping("/{service}")
-    ExportedPack export(@PathVariable String service, @RequestParam(defaultValue = "") String draft) throws IOException {
+    ExportedPack export(@PathVariable String service, @RequestParam(defaultValue = "") String draft)
+            throws IOException {
         DraftService drafts = context.workbench().drafts();
         Actor actor = CurrentUser.actor();
         if (draft.isEmpty()) {
-            DeployedVersion version = context.activeVersion(service).orElseThrow(() -> new EngineException.NotFound("model", service));
+            DeployedVersion version =
+                    context.activeVersion(service).orElseThrow(() -> new EngineException.NotFound("model", service));
             return new ExportedPack(version.text(), PackArchiveWriter.zip(drafts.filesWithScenarios(actor, version)));
         }
-        DraftRevision revision = Optional.of(drafts.get(actor, draft)).filter(found -> found.service().equals(service))
-                .orElseThrow(() -> new EngineException.NotFound("model", service)).latestRevision();
+        DraftRevision revision = Optional.of(drafts.get(actor, draft))
+                .filter(found -> found.service().equals(service))
+                .orElseThrow(() -> new EngineException.NotFound("model", service))
+                .latestRevision();
         return new ExportedPack(revision.text(), PackArchiveWriter.zip(drafts.files(actor, revision)));
     }
 
@@ -93,8 +97,12 @@ class ServicePackController {
                 .orElseGet(() -> workbench.drafts().create(actor, service, title, pack.texts()));
         try {
             DraftRevision revision = replaceFiles(new DraftRevision(draft, 1), pack.texts());
-            var terms = new ReleaseService.Terms(proposal.reason(), Optional.ofNullable(proposal.effective()),
-                    ReleaseService.MigrationPolicy.KEEP, Optional.empty(), Map.of());
+            var terms = new ReleaseService.Terms(
+                    proposal.reason(),
+                    Optional.ofNullable(proposal.effective()),
+                    ReleaseService.MigrationPolicy.KEEP,
+                    Optional.empty(),
+                    Map.of());
             workbench.releases().propose(actor, terms, workbench.collectEvidence(actor, revision));
         } catch (NotPermitted | EngineException.InvalidInput | EngineException.ModelRefused rejected) {
             workbench.drafts().discard(actor, draft); // otherwise a pipeline would leave a draft on each run

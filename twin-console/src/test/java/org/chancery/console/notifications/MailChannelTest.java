@@ -90,7 +90,8 @@ class MailChannelTest {
                         Instant.parse("2026-11-23T01:00:00Z"),
                         Optional.of(Instant.parse("2026-11-30T10:00:00Z")),
                         false,
-                        Map.of(), Map.of()),
+                        Map.of(),
+                        Map.of()),
                 Map.of("status.SUPPLEMENT_ASKED", "(the model's own words)"));
     }
 

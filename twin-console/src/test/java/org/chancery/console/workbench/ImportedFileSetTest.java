@@ -68,6 +68,14 @@ class ImportedFileSetTest {
     }
 
     @Test
+    void skippedEntriesAreListed() throws Exception {
+        ImportedFileSet files =
+                ImportedFileSet.EMPTY.with("a.zip", zip(Map.of("a.form", "{}", "x/streets.csv", "", ".DS_Store", "")));
+
+        assertThat(files.skipped()).containsExactly("streets.csv");
+    }
+
+    @Test
     void archiveCannotTraversePathsOrExpandWithoutLimit() throws Exception {
         assertThat(ImportedFileSet.EMPTY
                         .with("a.zip", zip(Map.of("../../x/a.form", "{}", "__MACOSX/._a.form", "", "read.me", "")))

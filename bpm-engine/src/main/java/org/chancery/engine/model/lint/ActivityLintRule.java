@@ -73,5 +73,7 @@ final class ActivityLintRule {
         }
     }
 
-private static boolean setsVariables(BpmnNode task) { return BpmnDom.walk(task.element()).anyMatch(part -> BpmnDom.isExtension(part, "outputParameter")); }
+    private static boolean setsVariables(BpmnNode task) {
+        return BpmnDom.walk(task.element()).anyMatch(part -> BpmnDom.isExtension(part, "outputParameter"));
+    }
 }

@@ -1,6 +1,5 @@
 package org.chancery.features.city;
 
-import org.chancery.processes.ShippedPacks;
 import java.time.Clock;
 import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectory;
@@ -19,6 +18,7 @@ import org.chancery.features.city.twin.SimulationSetup;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.processes.ServiceBundleProvider;
+import org.chancery.processes.ShippedPacks;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

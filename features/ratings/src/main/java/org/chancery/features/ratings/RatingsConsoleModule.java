@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.ShippedPacks;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
@@ -14,6 +13,7 @@ import org.chancery.console.shell.NavigationItem;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.processes.ServiceBundleProvider;
+import org.chancery.processes.ShippedPacks;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

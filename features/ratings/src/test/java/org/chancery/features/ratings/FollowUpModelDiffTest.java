@@ -1,7 +1,7 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.ShippedPacks;
 import org.chancery.engine.ModelFiles;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.comparison.ModelDiffPropertyTest;
 import org.chancery.rules.TestCalendar;
 
@@ -9,7 +9,8 @@ class FollowUpModelDiffTest extends ModelDiffPropertyTest {
 
     @Override
     protected ModelFiles shipped() {
-        return ModelFiles.read(
-                ShippedPacks.bundlesFor("ratings", TestCalendar.legalClock()).getFirst().resources());
+        return ModelFiles.read(ShippedPacks.bundlesFor("ratings", TestCalendar.legalClock())
+                .getFirst()
+                .resources());
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
@@ -36,8 +36,9 @@ class FollowUpRestartIT {
     void missedFollowUpLimitStaysMissedAfterARestart(@TempDir Path data) {
         MovableClock clock = new MovableClock(Instant.parse("2026-10-12T01:00:00Z"));
         LegalClock legal = TestCalendar.legalClock();
-        List<ServiceBundle> services =
-                List.of(BusinessRegistrationBundle.bundle(legal), ShippedPacks.bundlesFor("ratings", legal).getFirst());
+        List<ServiceBundle> services = List.of(
+                BusinessRegistrationBundle.bundle(legal),
+                ShippedPacks.bundlesFor("ratings", legal).getFirst());
         try (var fixture =
                 new ScenarioEngineFixture(data, clock, services, BusinessRegistrationChecks.all(clock, legal))) {
             fixture.startScenario(Set.of());

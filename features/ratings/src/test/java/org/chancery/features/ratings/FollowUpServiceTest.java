@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +21,7 @@ import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
@@ -39,7 +39,8 @@ class FollowUpServiceTest {
     private static final Actor ANALYST = UngatedEngineFixture.ANALYST;
     private static final LegalClock LEGAL = TestCalendar.legalClock();
     private static final ServiceBundle REGISTRATION = BusinessRegistrationBundle.bundle(LEGAL);
-    private static final ServiceBundle FOLLOW_UP = ShippedPacks.bundlesFor("ratings", LEGAL).getFirst();
+    private static final ServiceBundle FOLLOW_UP =
+            ShippedPacks.bundlesFor("ratings", LEGAL).getFirst();
 
     private static Engine start(ServiceBundle... services) {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));

@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,6 +23,7 @@ import org.chancery.engine.SlaService;
 import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
@@ -44,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.CLUSTER)
 class ServiceRatingScenarioIT {
 
-    private static final ServiceBundle RATING_SERVICE = ShippedPacks.bundlesFor("ratings", TestCalendar.legalClock()).getFirst();
+    private static final ServiceBundle RATING_SERVICE =
+            ShippedPacks.bundlesFor("ratings", TestCalendar.legalClock()).getFirst();
 
     @TempDir
     static Path data;

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin;
 
-import org.chancery.processes.ShippedPacks;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 
 /** Three in-process nodes on PostgreSQL, each with a voter, an engine and a twin. */

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 
 /**

@@ -1,7 +1,5 @@
 package org.chancery.features.city.engine.cases;
 
-import org.chancery.engine.template.IssueNumberTask;
-import org.chancery.engine.template.TemplateTask;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.template.IssueNumberTask;
+import org.chancery.engine.template.TemplateTask;
 import org.chancery.features.city.api.CityCaseService.Grant;
 
 /** Queries what closed cases have granted. */

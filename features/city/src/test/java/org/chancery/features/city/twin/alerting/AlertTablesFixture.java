@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.alerting;
 
-import org.chancery.processes.ShippedPacks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +14,7 @@ import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.expression.DmnDecision;
 import org.chancery.engine.expression.DmnModel;
 import org.chancery.ledger.Sha256;
+import org.chancery.processes.ShippedPacks;
 
 /** Evaluates the bundled decision tables as the engine does. */
 final class AlertTablesFixture {

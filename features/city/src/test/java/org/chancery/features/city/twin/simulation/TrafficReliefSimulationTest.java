@@ -53,7 +53,8 @@ class TrafficReliefSimulationTest {
 
     @BeforeAll
     static void readThreshold() throws IOException {
-        try (InputStream table = TrafficReliefSimulationTest.class.getResourceAsStream("/org/chancery/packs/traffic-relief/ctt-watch.dmn")) {
+        try (InputStream table = TrafficReliefSimulationTest.class.getResourceAsStream(
+                "/org/chancery/packs/traffic-relief/ctt-watch.dmn")) {
             Matcher cell = Pattern.compile("congestion-raiseAt\">\\s*<text>([0-9.]+)")
                     .matcher(new String(table.readAllBytes(), UTF_8));
             assertThat(cell.find()).isTrue();
