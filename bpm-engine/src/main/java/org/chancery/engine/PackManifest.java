@@ -1,11 +1,12 @@
 package org.chancery.engine;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.json.JsonCodec;
 
 /**
  * The optional file {@code pack.json} of a service.
@@ -18,6 +19,7 @@ public record PackManifest(String process, List<String> modules, List<String> se
 
     public static final String FILE = "pack.json";
 
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final int MAX_LENGTH = 4_000;
     private static final Set<String> MEMBERS = Set.of("process", "modules", "services");
 
@@ -25,7 +27,7 @@ public record PackManifest(String process, List<String> modules, List<String> se
     public static Optional<PackManifest> parse(String text) {
         JsonNode json;
         try {
-            json = JsonCodec.JSON.readTree(text.length() > MAX_LENGTH ? "" : text);
+            json = JSON.readTree(text.length() > MAX_LENGTH ? "" : text);
         } catch (JsonProcessingException malformed) {
             return Optional.empty();
         }

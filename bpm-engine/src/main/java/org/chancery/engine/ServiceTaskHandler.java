@@ -85,7 +85,7 @@ public interface ServiceTaskHandler {
 
         /**
          * Starts the case's legal clock now, closing any previous one. The variables {@link SlaPolicy#PROMISED_DUE} and
-         * {@link SlaPolicy#STATUTORY_DUE} then hold its deadlines, and tasks and timers in the root process that use
+         * {@link SlaPolicy#STATUTORY_DUE} then hold its deadlines, and tasks and timers that use
          * exactly one of them as their date move with it. The service must provide a {@link BusinessCalendar}. An
          * operator can rerun a handler, so check whether the variables are set if a rerun must not extend the deadline.
          *
@@ -95,6 +95,13 @@ public interface ServiceTaskHandler {
 
         /** Returns whether a legal clock was started for the case. */
         boolean hasClock();
+
+        /**
+         * Gives a called process the deadline variables of the running clock.
+         *
+         * @return whether the deadlines depend on an unconfirmed calendar
+         */
+        boolean followClock();
 
         Optional<Instant> statutoryDeadline();
 

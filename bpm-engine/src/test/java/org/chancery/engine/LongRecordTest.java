@@ -73,7 +73,7 @@ class LongRecordTest {
             assertThat(verifier.verify(utf8(engine.ledger().receipt(submitted)), List.of(later)))
                     .isInstanceOfSatisfying(
                             CaseVerdict.Revoked.class,
-                            revoked -> assertThat(revoked.status()).isEqualTo("GRANTED"));
+                            revoked -> assertThat(revoked.status()).isEqualTo("COMPLETED"));
             assertThat(engine.cases().auditTrail(FOUNDER, number))
                     .as("each step once")
                     .filteredOn(step -> step.transition().equals("status"))

@@ -99,6 +99,40 @@ class TaskTemplateScenariosTest {
     }
 
     @Test
+    void calledProcessFollowsItsCallersClock() {
+        ModelFiles files = with("startLegalClock; restart=true; promised=1; statutory=2; extensionDays=10");
+        String process = files.texts()
+                .get("dog.bpmn")
+                .replace("targetRef='examine'/>", """
+                targetRef='call'/><bpmn:callActivity id='call' calledElement='wait'/>
+                <bpmn:sequenceFlow id='back' sourceRef='call' targetRef='examine'/>""")
+                .replace("</bpmn:process>", """
+                </bpmn:process><process xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' id='wait' isExecutable='true'>
+                <extensionElements><camunda:properties><camunda:property name='publicFacts' value='statutoryDue'/>
+                </camunda:properties></extensionElements><startEvent id='a'/>
+                <serviceTask id='b' camunda:delegateExpression='${startLegalClock}'><extensionElements>
+                <camunda:properties><camunda:property name='office' value='amr'/>
+                <camunda:property name='promised' value='9'/><camunda:property name='statutory' value='9'/>
+                </camunda:properties></extensionElements></serviceTask>
+                <userTask id='hear' camunda:candidateGroups='amr' camunda:formRef='dog-examine' camunda:formRefBinding='deployment'/>
+                <boundaryEvent id='c' attachedToRef='hear'>
+                <timerEventDefinition><timeDate>${statutoryDue}</timeDate></timerEventDefinition></boundaryEvent>
+                <endEvent id='d'/><sequenceFlow id='h1' sourceRef='a' targetRef='b'/>
+                <sequenceFlow id='h2' sourceRef='b' targetRef='hear'/><sequenceFlow id='h3' sourceRef='hear' targetRef='d'/>
+                <sequenceFlow id='h4' sourceRef='c' targetRef='d'/></process>""");
+
+        assertThat(play(WORKBENCH, files.with(Map.of("dog.bpmn", process)), """
+                due by law 2026-11-25 close
+                amr extends the deadline
+                it is 2026-12-09 17:00
+                open: hear
+                2 hours pass
+                open: examine
+                """))
+                .isEmpty();
+    }
+
+    @Test
     void runningClockOutranksAnotherClockAndAShownDeadline() {
         ModelFiles files =
                 with("startLegalClock; promised=1; statutory=1", "setDeadline; period=2; deadlineIn=due; showAs=BOTH");
@@ -134,6 +168,8 @@ class TaskTemplateScenariosTest {
             sendNotice; noticeZh=好; noticeEn=Number {permitNumber}                   | data.unset
             sendNotice; noticeZh=好; noticeEn=Pay {fee * 2}                           | model.template.noticeEn
             sendNotice; noticeEn=Hello                                               | model.template.noticeZh
+            sendNotice; noticeZh=好; noticeEn=Dear {applicant}                        | model.template.noticeEn
+            setDeadline; period=3; deadlineIn=request                                | model.template.field
             setDeadline; period=3 weeks; deadlineIn=due                              | model.template.period
             setDeadline; period=3; deadlineIn=promisedDue                            | model.template.deadlineIn
             setDeadline; period=3; deadlineIn=due; extensionDays=2                   | model.unknown-property

@@ -79,7 +79,11 @@ final class SimulationDiff {
     }
 
     private static int grantLevel(Status status) {
-        return status == Status.GRANTED ? 2 : status == Status.GRANTED_IN_PART ? 1 : 0;
+        return switch (status) {
+            case GRANTED, COMPLETED -> 2;
+            case GRANTED_IN_PART -> 1;
+            default -> 0;
+        };
     }
 
     private void compareDecisions() {

@@ -3,6 +3,7 @@ package org.chancery.engine.backtest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,8 @@ final class StepResultProvider {
     private final ObservedStepStatistics statistics;
     /** Names of the recorded values that users and workers have supplied so far. */
     private final Set<String> suppliedNames = new HashSet<>();
+    /** Outputs of templates whose recorded values no longer apply. A later step may keep such a value. */
+    private final Set<String> changedOutputs = new HashSet<>();
 
     /** @param originalModel the version under which the case was recorded */
     StepResultProvider(
@@ -130,7 +133,10 @@ final class StepResultProvider {
                 }
             }
             case TemplateTask task -> {
-                if (!wasRecorded || !originalModel.template(node).equals(Optional.of(task))) {
+                if (!wasRecorded
+                        || !originalModel.template(node).equals(Optional.of(task))
+                        || !Collections.disjoint(changedOutputs, task.outputs().keySet())) {
+                    changedOutputs.addAll(task.outputs().keySet());
                     if (task instanceof SetDeadlineTask deadline && deadline.showAs() != SetDeadlineTask.Display.NONE) {
                         throw new UndecidedException(Reason.CLOCK, node.id());
                     }

@@ -116,12 +116,13 @@ final class CaseFieldReader {
                 : new Field(name, labels, Optional.empty(), Field.State.HIDDEN);
     }
 
-    /** Shows a value that was computed from personal data to those who may read a personal field of its name. */
+    /** Shows a value that was computed from personal data like a personal field, but to the applicant only if it is a result. */
     private static Field toField(
             FormField field, Map<String, String> labels, PersonalValue.Encrypted computed, Visibility visibility) {
         try {
             Optional<String> text = PersonalValue.Store.current()
                     .filter(store -> field.personal() && visibility.canReadPersonal(field.key()))
+                    .filter(store -> field.result() || !visibility.allPersonal())
                     .map(store -> Optional.ofNullable(store.decrypt(computed).value())
                             .map(CaseValues::toText)
                             .orElse(""));

@@ -98,13 +98,23 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
     @Override
     public boolean startClock(SlaPolicy policy) {
         boolean provisional = caseClock().start(policy, calendar());
-        if (execution.getProcessInstance().getSuperExecution() != null) { // the clock updates only the root process
+        copyDeadlinesToCalledProcess();
+        return provisional;
+    }
+
+    @Override
+    public boolean followClock() {
+        copyDeadlinesToCalledProcess();
+        return caseClock().isProvisional();
+    }
+
+    private void copyDeadlinesToCalledProcess() {
+        if (execution.getProcessInstance().getSuperExecution() != null) {
             CaseEntity file =
                     new CaseRepository(connection).findByNumber(caseNumber()).orElseThrow();
             setVariable(SlaPolicy.PROMISED_DUE, file.promisedAt().orElseThrow());
             setVariable(SlaPolicy.STATUTORY_DUE, file.statutoryAt().orElseThrow());
         }
-        return provisional;
     }
 
     @Override

@@ -60,6 +60,9 @@ final class OutgoingFlowTracker {
         boolean manual = recordState.interventions.stream()
                 .anyMatch(intervention -> intervention.tryTakeFlow(scope.get(), from.get(), step.element()));
         if (manual || scope.get().consumePendingFlow(from.get().id(), step.element())) {
+            if (!manual) {
+                flowChecker.checkFacts(step, scope.get(), from.get(), step.facts());
+            }
             flowChecker.addTokens(step, scope.get(), from.get(), List.of(step.element()));
             return;
         }
@@ -69,7 +72,11 @@ final class OutgoingFlowTracker {
         RecordCheckState.TakenFlows taken = recordState.takenFlowsFor(step, scope.get(), from.get());
         boolean first = taken.flows().isEmpty();
         taken.flows().add(step.element());
-        taken.facts().putAll(step.facts());
+        if (first) {
+            taken.facts().putAll(step.facts());
+        } else if (!taken.facts().equals(step.facts())) {
+            flowChecker.checkFacts(step, scope.get(), from.get(), step.facts());
+        }
         if (first && !consumePendingExit(scope.get(), from.get())) {
             findings.addDeviation(step, from.get().id(), "not-begun", Map.of());
         }

@@ -109,7 +109,7 @@ final class SequenceFlowChecker {
     }
 
     /** Checks the facts recorded with the flows against their earlier values. */
-    private void checkFacts(RecordStep step, ReplayScope scope, ProcessNode node, Map<String, Object> recorded) {
+    void checkFacts(RecordStep step, ReplayScope scope, ProcessNode node, Map<String, Object> recorded) {
         Map<String, Object> known = scope.visibleFacts();
         recorded.forEach((name, value) -> {
             boolean setInThisRecord = !node.isGateway() && recordState.wasAssigned(name, value);

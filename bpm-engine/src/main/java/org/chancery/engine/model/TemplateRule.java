@@ -21,8 +21,16 @@ final class TemplateRule implements ModelRule.ElementRule {
 
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
-        return findInvalidProperty(element).stream()
-                .map(property -> ModelRule.finding(file, element, "model.template." + property, Map.of()));
+        Stream<Finding> entered = tryParse(element).stream()
+                .flatMap(task -> task.outputs().keySet().stream().sorted())
+                .filter(name -> files.forms().values().stream()
+                        .flatMap(form -> form.field(name).stream())
+                        .anyMatch(field -> !field.readOnly()))
+                .map(name -> ModelRule.finding(file, element, "model.template.field", Map.of("name", name)));
+        return Stream.concat(
+                findInvalidProperty(element).stream()
+                        .map(property -> ModelRule.finding(file, element, "model.template." + property, Map.of())),
+                entered);
     }
 
     private static Optional<String> findInvalidProperty(Element element) {

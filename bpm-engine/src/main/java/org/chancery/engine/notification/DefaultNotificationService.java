@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
@@ -144,12 +145,14 @@ public record DefaultNotificationService(
         new ContactRepository(connection).put(oldestCase, contact, keys);
         NotificationRepository notifications = new NotificationRepository(connection);
         for (CaseEntity file : new CaseRepository(connection).findByApplicant(oldestCase.applicant())) {
-            int newest = file.endedAt().isEmpty()
-                    ? notifications.findLatest(file.number()).number()
-                    : 0;
-            if (newest > 0) {
-                new NotificationOutboxRepository(connection)
-                        .enqueue(file.number(), newest, contact.channel(), clock.instant());
+            if (file.endedAt().isEmpty()) { // sends the latest state and the notices since
+                IntStream.range(
+                                Math.max(
+                                        1,
+                                        notifications.findLatest(file.number()).number()),
+                                notifications.nextNumber(file))
+                        .forEach(number -> new NotificationOutboxRepository(connection)
+                                .enqueue(file.number(), number, contact.channel(), clock.instant()));
             }
         }
         recordTransition(connection, "contact-set", contact.channel());

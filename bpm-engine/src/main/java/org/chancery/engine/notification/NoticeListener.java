@@ -9,7 +9,7 @@ import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
 
-/** Stores a notice at the end of the transaction, so that it follows the acknowledgement of a new case. */
+/** Stores a notice at the end of the transaction, so that it follows the acknowledgement of a new case. Identical notices in one transaction are sent once. */
 record NoticeListener(String caseNumber, Map<String, String> texts, Instant at) implements CommandContextListener {
 
     void register() {

@@ -116,7 +116,7 @@ record NotificationRepository(Connection connection) {
         enqueue(file, number, at);
     }
 
-    private int nextNumber(CaseEntity file) {
+    int nextNumber(CaseEntity file) {
         return Jdbc.query(
                         connection,
                         "select count(*) + 1 from CH_NOTIFICATION where CASE_NUMBER_ = ?",

@@ -51,6 +51,7 @@ record SendNoticeTask(Map<String, String> texts) implements TemplateTask {
         task.require(
                 property,
                 names.size() <= MAX_PLACEHOLDERS
+                        && !names.contains("applicant")
                         && names.stream().allMatch(name -> name.matches(TemplateProperties.VARIABLE)));
         return task.get(property);
     }

@@ -62,6 +62,11 @@ public final class CaseSlaClock {
         return stored.flatMap(StoredClock::history).isPresent();
     }
 
+    /** Returns whether the running clock's deadlines depend on an unconfirmed calendar. */
+    public boolean isProvisional() {
+        return stored.orElseThrow().dates().provisional();
+    }
+
     /** Sets fixed deadlines on a case without a clock. */
     public void setFixedDeadlines(Instant promised, Instant statutory) {
         if (isStarted()) {

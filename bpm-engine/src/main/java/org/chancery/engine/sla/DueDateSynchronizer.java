@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.engine.SlaPolicy;
+import org.operaton.bpm.engine.impl.bpmn.behavior.CallActivityBehavior;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.JobEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
@@ -19,7 +20,7 @@ import org.operaton.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.operaton.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * Synchronises a case's root process with its clock: the variables {@link SlaPolicy#PROMISED_DUE} and
+ * Synchronises a case's processes with its clock: the variables {@link SlaPolicy#PROMISED_DUE} and
  * {@link SlaPolicy#STATUTORY_DUE}, and each open task and timer whose date is exactly one of them.
  */
 final class DueDateSynchronizer {
@@ -66,6 +67,17 @@ final class DueDateSynchronizer {
             }
         }
         List.copyOf(execution.getExecutions()).forEach(this::updateDueDates);
+        if (execution.getActivity() != null
+                && execution.getActivity().getActivityBehavior() instanceof CallActivityBehavior) {
+            Optional.ofNullable(execution.getSubProcessInstance()).ifPresent(called -> {
+                changed.forEach((name, date) -> {
+                    if (called.hasVariable(name)) {
+                        called.setVariable(name, date);
+                    }
+                });
+                updateDueDates(called);
+            });
+        }
     }
 
     private static Optional<String> timeDate(ExecutionEntity execution, JobEntity job) {

@@ -76,9 +76,8 @@ public record StartClockTask(SlaPolicy limits, boolean restart) implements Templ
 
     @Override
     public void run(Context context) {
-        if (restart || context.variable(SlaPolicy.STATUTORY_DUE).isEmpty()) {
-            context.setVariable(PROVISIONAL, context.startClock(limits));
-        }
+        context.setVariable(
+                PROVISIONAL, restart || !context.hasClock() ? context.startClock(limits) : context.followClock());
     }
 
     @Override

@@ -110,7 +110,7 @@ class BacktestServiceTest {
             assertThat(one.number()).isEqualTo(large);
             assertThat(one.verdict()).isEqualTo(Verdict.WORSE);
             assertThat(one.differences())
-                    .startsWith(new Difference(new Change(Kind.STATUS, ""), "GRANTED", "REFUSED"))
+                    .startsWith(new Difference(new Change(Kind.STATUS, ""), "COMPLETED", "REFUSED"))
                     .endsWith(new Difference(new Change(Kind.DURATION, ""), "PT52H", "PT48H"));
         });
     }

@@ -41,7 +41,7 @@ class RandomModelsTest {
 
     /** Seeds that once failed, or those named in the property. */
     private static final long[] REGRESSIONS = Stream.of(
-                    System.getProperty("chancery.random-models.seeds", "21,210,241,268,324,365,377,952,1187,1505")
+                    System.getProperty("chancery.random-models.seeds", "21,210,241,268,324,365,377,952,1019,1187,1505")
                             .split(","))
             .mapToLong(Long::parseLong)
             .toArray();

@@ -297,7 +297,7 @@ class ScenarioServiceTest {
                 open:
                 message market-gone arrives
                 just reached: done
-                status is GRANTED
+                status is COMPLETED
                 the case has ended
                 """);
         assertPasses(scene.text());
