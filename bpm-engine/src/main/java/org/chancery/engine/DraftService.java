@@ -147,6 +147,12 @@ public interface DraftService {
     @Permission(OBJECT)
     ModelFiles files(Actor actor, ModelRevisionRef revision);
 
+    /** Lists the task templates that a model may use. */
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
+    List<TemplateDescriptor> taskTemplates(Actor actor);
+
     /** Returns the files of a version with the most recently released or bundled scenarios. */
     @Permission(
             roles = {ANALYST, ADMINISTRATOR, AUDITOR},

@@ -17,10 +17,13 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.TemplateDescriptor;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TaskTemplates;
 
 /**
  * Implements the draft service. Its transitions have no case and disclose only the draft id, because an office's plans
@@ -35,6 +38,11 @@ public record DefaultDraftService(
     @Override
     public String createFromVersion(Actor actor, ModelRevisionRef.DeployedVersion base, String title) {
         return createDraft(actor, base.service(), Optional.of(base), title, filesWithScenarios(actor, base));
+    }
+
+    @Override
+    public List<TemplateDescriptor> taskTemplates(Actor actor) {
+        return TaskTemplates.all().stream().map(TaskTemplate::descriptor).toList();
     }
 
     @Override

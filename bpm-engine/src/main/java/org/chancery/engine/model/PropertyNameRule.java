@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.TemplateDescriptor;
 import org.chancery.engine.gate.PublicFacts;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.template.TaskTemplate;
@@ -95,6 +96,6 @@ final class PropertyNameRule implements ModelRule.ElementRule {
     }
 
     private static Stream<String> propertyNames(TaskTemplate template) {
-        return template.properties().stream().map(TaskTemplate.Property::name);
+        return template.properties().stream().map(TemplateDescriptor.Property::name);
     }
 }

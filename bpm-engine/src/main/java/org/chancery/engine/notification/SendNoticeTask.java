@@ -16,10 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TaskTemplate.Property;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.engine.template.TemplateTask;
 
@@ -42,7 +43,7 @@ record SendNoticeTask(Map<String, String> texts) implements TemplateTask {
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "sendNotice",
-            TaskTemplate.Shape.SEND_TASK,
+            TemplateDescriptor.Shape.SEND_TASK,
             List.of(CHINESE, ENGLISH),
             task -> new SendNoticeTask(Map.of("zh-CN", parseText(task, CHINESE), "en", parseText(task, ENGLISH))));
 

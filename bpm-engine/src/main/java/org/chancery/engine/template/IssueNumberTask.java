@@ -5,8 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.expression.StaticType;
-import org.chancery.engine.template.TaskTemplate.Property;
 
 /** Issues the next number of a register and records it for the case. A repeated step keeps its number. */
 public record IssueNumberTask(String register, String prefix, String numberIn) implements TemplateTask {
@@ -17,7 +18,7 @@ public record IssueNumberTask(String register, String prefix, String numberIn) i
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "issue",
-            TaskTemplate.Shape.SERVICE_TASK,
+            TemplateDescriptor.Shape.SERVICE_TASK,
             List.of(REGISTER, PREFIX, NUMBER_IN),
             task -> new IssueNumberTask(task.get(REGISTER), task.find(PREFIX).orElse(""), task.getTarget(NUMBER_IN)));
 

@@ -4,8 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.expression.StaticType;
-import org.chancery.engine.template.TaskTemplate.Property;
 
 /**
  * Stores the end of a period in a variable, such as the time in which the applicant may appeal. A case may have many of
@@ -30,7 +31,7 @@ public record SetDeadlineTask(SlaPolicy.Days period, String deadlineIn, boolean 
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "setDeadline",
-            TaskTemplate.Shape.SERVICE_TASK,
+            TemplateDescriptor.Shape.SERVICE_TASK,
             List.of(PERIOD, DEADLINE_IN, StartClockTask.RESTART, SHOW_AS),
             task -> new SetDeadlineTask(
                     TemplateProperties.parsePeriod(task.get(PERIOD)),

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.template.TaskTemplate.Property;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
 
 /** Sets the public status of the case, which notifies the applicant. */
 public record SetStatusTask(Status status) implements TemplateTask {
@@ -15,7 +16,7 @@ public record SetStatusTask(Status status) implements TemplateTask {
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "notify",
-            TaskTemplate.Shape.SEND_TASK,
+            TemplateDescriptor.Shape.SEND_TASK,
             List.of(STATUS),
             task -> new SetStatusTask(Status.valueOf(task.get(STATUS))));
 

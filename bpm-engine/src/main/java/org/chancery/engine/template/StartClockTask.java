@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaPolicy.Days;
 import org.chancery.engine.SlaPolicy.PauseReason;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.expression.StaticType;
-import org.chancery.engine.template.TaskTemplate.Property;
 
 /**
  * Starts the legal clock.
@@ -40,7 +41,7 @@ public record StartClockTask(SlaPolicy limits, boolean restart) implements Templ
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "startLegalClock",
-            TaskTemplate.Shape.SERVICE_TASK,
+            TemplateDescriptor.Shape.SERVICE_TASK,
             List.of(PROMISED, STATUTORY, OFFICE, EXTENSION, WARNING, PAUSES, RESTART),
             task -> new StartClockTask(parsePolicy(task), task.isTrue(RESTART)));
 

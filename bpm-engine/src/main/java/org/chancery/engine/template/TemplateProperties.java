@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.template.TaskTemplate.Property;
 
 /**
  * The extension properties of one task. A blank property counts as missing.

@@ -107,8 +107,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
 
     private void createEditor() {
         frame.removeAll();
-        editor =
-                FileEditorFactory.create(state.selectedFile(), context.people()).orElse(null);
+        editor = FileEditorFactory.create(state.selectedFile(), context).orElse(null);
         if (editor == null) {
             frame.add(Widgets.styled(new Paragraph(t("edit.no-editor")), "empty"));
         } else {

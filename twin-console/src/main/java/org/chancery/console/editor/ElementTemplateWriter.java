@@ -1,18 +1,16 @@
 package org.chancery.console.editor;
 
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TaskTemplates;
+import java.util.List;
+import org.chancery.engine.TemplateDescriptor;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Describes task templates in the JSON format of Camunda's element templates, with message keys as labels. */
-final class ElementTemplateWriter {
-
-    private ElementTemplateWriter() {}
+record ElementTemplateWriter(List<TemplateDescriptor> installed) {
 
     /** Appends the installed templates with their required properties. */
-    static ArrayNode addTemplates(ArrayNode templates) {
-        for (TaskTemplate template : TaskTemplates.all()) {
+    ArrayNode addTemplates(ArrayNode templates) {
+        for (TemplateDescriptor template : installed) {
             ObjectNode json = templates
                     .addObject()
                     .put("id", "org.chancery." + template.name())
@@ -23,13 +21,15 @@ final class ElementTemplateWriter {
             json.putObject("elementType")
                     .put(
                             "value",
-                            template.shape() == TaskTemplate.Shape.SEND_TASK ? "bpmn:SendTask" : "bpmn:ServiceTask");
+                            template.shape() == TemplateDescriptor.Shape.SEND_TASK
+                                    ? "bpmn:SendTask"
+                                    : "bpmn:ServiceTask");
             ArrayNode fields = json.putArray("properties");
             addField(fields, "Hidden", "property", "camunda:type");
             addField(fields, "Hidden", "property", "camunda:topic");
             addField(fields, "Hidden", "property", "camunda:delegateExpression").put("value", call(template));
             template.properties().stream()
-                    .filter(TaskTemplate.Property::required)
+                    .filter(TemplateDescriptor.Property::required)
                     .forEach(property -> {
                         String type = property.choices().isEmpty() ? "String" : "Dropdown";
                         withChoices(addField(fields, type, "camunda:property", property.name()), property)
@@ -42,9 +42,9 @@ final class ElementTemplateWriter {
     }
 
     /** Appends all their properties, which the panel also offers on tasks that were written in another tool. */
-    static ArrayNode addProperties(ArrayNode properties) {
-        for (TaskTemplate template : TaskTemplates.all()) {
-            for (TaskTemplate.Property property : template.properties()) {
+    ArrayNode addProperties(ArrayNode properties) {
+        for (TemplateDescriptor template : installed) {
+            for (TemplateDescriptor.Property property : template.properties()) {
                 ObjectNode json = withChoices(properties.addObject(), property).put("name", property.name());
                 json.putArray("on").add("bpmn:Task").add("bpmn:ThrowEvent");
                 json.putObject("when").put("camunda:delegateExpression", call(template));
@@ -59,11 +59,11 @@ final class ElementTemplateWriter {
         return field;
     }
 
-    private static ObjectNode withChoices(ObjectNode json, TaskTemplate.Property property) {
+    private static ObjectNode withChoices(ObjectNode json, TemplateDescriptor.Property property) {
         return property.choices().isEmpty() ? json : json.put("choices", property.choices());
     }
 
-    private static String call(TaskTemplate template) {
+    private static String call(TemplateDescriptor template) {
         return "${" + template.name() + "}";
     }
 }

@@ -1,7 +1,8 @@
 package org.chancery.console.editor;
 
 import java.util.Optional;
-import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.workbench.WorkbenchContext;
 
 /** Selects the editor for a file type. */
 final class FileEditorFactory {
@@ -9,10 +10,13 @@ final class FileEditorFactory {
     private FileEditorFactory() {}
 
     /** Creates a new editor for the file. */
-    static Optional<DraftFileEditor> create(String file, DisplayNameResolver people) {
+    static Optional<DraftFileEditor> create(String file, WorkbenchContext context) {
         return Optional.ofNullable(
                 switch (extension(file)) {
-                    case ".bpmn" -> new ProcessEditor(people.departments());
+                    case ".bpmn" ->
+                        new ProcessEditor(
+                                context.people().departments(),
+                                context.workbench().drafts().taskTemplates(CurrentUser.actor()));
                     case ".dmn" -> new DecisionEditor();
                     case ".form" -> new FormEditor();
                     case ".properties" -> new TranslationEditor();

@@ -2,9 +2,11 @@ package org.chancery.console.editor;
 
 import com.vaadin.flow.component.dependency.NpmPackage;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.TemplateDescriptor;
 
 /** Edits a BPMN file in the bpmn-js modeller, and updates the element names in the process's texts. */
 @NpmPackage(value = "bpmn-js", version = "18.31.1")
@@ -19,17 +21,19 @@ import org.chancery.engine.ModelFiles;
 final class ProcessEditor extends DraftFileEditor {
 
     private final transient Set<String> departments;
+    private final transient List<TemplateDescriptor> templates;
 
     /** @param departments the departments that have accounts */
-    ProcessEditor(Set<String> departments) {
+    ProcessEditor(Set<String> departments, List<TemplateDescriptor> templates) {
         super("process");
         this.departments = departments;
+        this.templates = templates;
     }
 
     @Override
     EditorConfig createConfig(ModelFiles files, String file) {
         ElementNameTranslations names = new ElementNameTranslations(files, file, language());
-        Map<String, Object> options = new HashMap<>(ProcessEditorOptions.of(files, departments, language()));
+        Map<String, Object> options = new HashMap<>(ProcessEditorOptions.of(files, departments, templates, language()));
         names.read().ifPresent(all -> options.put("names", all));
         return new EditorConfig(
                 options,

@@ -16,22 +16,23 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
 import org.chancery.engine.ModelFiles;
-import tools.jackson.databind.JsonNode;
+import org.chancery.engine.TemplateDescriptor;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /** Builds the BPMN modeller's options: messages, element templates, extension properties and selectable values. */
 final class ProcessEditorOptions {
 
-    private static final JsonNode TEMPLATES = ElementTemplateWriter.addTemplates(loadJson("element-templates.json"));
-    private static final JsonNode PROPERTIES =
-            ElementTemplateWriter.addProperties(loadJson("extension-properties.json"));
+    private static final ArrayNode TEMPLATES = loadJson("element-templates.json");
+    private static final ArrayNode PROPERTIES = loadJson("extension-properties.json");
     private static final Pattern CANDIDATE_GROUP = Pattern.compile(":candidateGroups=[\"']([\\w-]{1,40})[\"']");
 
     private ProcessEditorOptions() {}
 
     /** @param staffed the departments that have accounts */
-    static Map<String, Object> of(ModelFiles files, Set<String> staffed, Locale language) {
+    static Map<String, Object> of(
+            ModelFiles files, Set<String> staffed, List<TemplateDescriptor> templates, Locale language) {
+        ElementTemplateWriter writer = new ElementTemplateWriter(templates);
         Map<String, String> messages = messagesWithPrefix("org.chancery.console.editor.process", "", language);
         for (String bundle : EngineModules.collect(EngineModule::messageBundles)) {
             for (String prefix : List.of("template.", "property.")) {
@@ -61,8 +62,8 @@ final class ProcessEditorOptions {
         return Map.of(
                 "language", language.getLanguage(),
                 "words", messages,
-                "templates", TEMPLATES,
-                "properties", PROPERTIES,
+                "templates", writer.addTemplates(TEMPLATES.deepCopy()),
+                "properties", writer.addProperties(PROPERTIES.deepCopy()),
                 "offers", choices);
     }
 

@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TaskTemplates;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,6 +78,13 @@ class ProcessEditorOptionsTest {
     }
 
     private static JsonNode options(Locale language) {
-        return JsonMapper.shared().valueToTree(ProcessEditorOptions.of(FILES, Set.of("tax", "water"), language));
+        return JsonMapper.shared()
+                .valueToTree(ProcessEditorOptions.of(
+                        FILES,
+                        Set.of("tax", "water"),
+                        TaskTemplates.all().stream()
+                                .map(TaskTemplate::descriptor)
+                                .toList(),
+                        language));
     }
 }
