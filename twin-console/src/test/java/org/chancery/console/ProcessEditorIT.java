@@ -24,6 +24,7 @@ import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelRevisionRef;
+import org.chancery.processes.StarterServiceTemplate;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -122,6 +123,30 @@ class ProcessEditorIT {
         checkTakeoverKeepsUnsavedInput(modeler);
         addAndRemoveFile(modeler);
         checkAuditorIsReadOnly();
+    }
+
+    @Test
+    void analystAddsANoticeAndAllowsPauses() {
+        draft = drafts.create(
+                analyst,
+                "dog",
+                "2027",
+                StarterServiceTemplate.files("dog", "养犬登记", "amr").texts());
+        ProcessEditorPage modeler = new ProcessEditorPage(console.openAs("analyst"));
+        modeler.open(draft, "dog.bpmn", "startClock");
+        modeler.property("office-pauseReasons").fill("HEARING=20");
+        screens.check(modeler.page(), "clock-template", "zh-CN");
+        modeler.addStep("sendNotice");
+        modeler.page().getByLabel("中文内容").fill("请于 {promisedDue} 前携犬到场。");
+        modeler.page().getByLabel("英文内容").fill("Bring your dog by {promisedDue}.");
+        modeler.save();
+        screens.check(modeler.page(), "notice-template", "zh-CN");
+
+        assertThat(savedText("dog.bpmn"))
+                .contains(
+                        "\"${sendNotice}\"",
+                        "name=\"pauseReasons\" value=\"HEARING=20\"",
+                        "name=\"noticeEn\" value=\"Bring your dog by {promisedDue}.\"");
     }
 
     private void checkViewingCreatesNoRevision(ProcessEditorPage modeler) {
