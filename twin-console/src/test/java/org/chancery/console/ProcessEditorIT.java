@@ -265,7 +265,7 @@ class ProcessEditorIT {
 
     private void addClockAndDecisionSteps(ProcessEditorPage modeler) {
         modeler.shape("est-appeal-begun").click();
-        modeler.addStep("clock");
+        modeler.addStep("startLegalClock");
         modeler.property("office-office").selectOption("tax");
         modeler.addStep("decide");
         modeler.page()
@@ -301,11 +301,8 @@ class ProcessEditorIT {
     @Test
     void modelIsSavedAsItWasOpenedButForWhatWasChanged() throws IOException {
         Map<String, String> models = new TreeMap<>();
-        for (String directory : List.of(
-                "src/test/resources/modeler",
-                "../process-models/src/main",
-                "../features",
-                System.getProperty("chancery.miwg", ""))) {
+        for (String directory :
+                List.of("src/test/resources/modeler", "../process-models", System.getProperty("chancery.miwg", ""))) {
             models.putAll(directory.isEmpty() ? Map.of() : readModels(Path.of(directory)));
         }
         assertThat(models).containsKeys("foreign.bpmn", "est.bpmn");

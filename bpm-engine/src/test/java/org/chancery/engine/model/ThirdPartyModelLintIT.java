@@ -66,9 +66,9 @@ class ThirdPartyModelLintIT {
         assertThat(verdictByFile.values().stream().collect(groupingBy(verdict -> verdict, counting())))
                 .as("files per verdict; after changing a rule, review target/lint.txt and update these counts")
                 .isEqualTo(Map.of(
-                        "taken", 915L,
+                        "taken", 870L,
                         "forbidden by the standard", 165L,
-                        "valid, but would not run as drawn", 59L,
+                        "valid, but would not run as drawn", 104L,
                         "no XML that is read", 3L));
     }
 

@@ -34,7 +34,7 @@ final class IssueLicenceHandler implements ServiceTaskHandler {
             context.setVariable("nameFree", false);
             context.setVariable("reason", "NAME_TAKEN");
             context.setVariable("ground", NAME_TAKEN);
-            context.setVariable("licenceIssued", false);
+            withhold(context);
             return;
         }
         boolean overruled =
@@ -45,7 +45,7 @@ final class IssueLicenceHandler implements ServiceTaskHandler {
                         .isPresent()) {
             context.setVariable("reason", REPRESENTATIVE);
             context.setVariable("ground", "《市场主体登记管理条例》第十二条");
-            context.setVariable("licenceIssued", false);
+            withhold(context);
             return;
         }
         String division = text(context, "division");
@@ -59,6 +59,13 @@ final class IssueLicenceHandler implements ServiceTaskHandler {
         long others = registers.next(addressCounter(division, text(context, "address"))) - 1;
         context.setVariable("companiesAtAddress", others);
         context.setVariable("addressClass", InvoiceRiskClassifier.address(others));
+    }
+
+    /** Also classifies the address, because a later decision may read that on any path. */
+    private static void withhold(Context context) {
+        long others = context.registers().current(addressCounter(text(context, "division"), text(context, "address")));
+        context.setVariable("addressClass", InvoiceRiskClassifier.address(others));
+        context.setVariable("licenceIssued", false);
     }
 
     /** Names the counter by the SHA-256 (base64url) of the address, because counters are stored permanently. */
