@@ -68,7 +68,7 @@ class DistributionIT {
             assertThat(all)
                     .isNotEmpty()
                     .allSatisfy(pack -> assertThat(run(0, chancery, "service", "test", pack))
-                            .startsWith("Checked")
+                            .doesNotContain(" INFO ")
                             .contains(" 0 failed")
                             .doesNotContain(".bpmn: warning: No scenario"));
         }
