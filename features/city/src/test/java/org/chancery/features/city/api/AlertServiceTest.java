@@ -1,6 +1,5 @@
 package org.chancery.features.city.api;
 
-import java.math.BigDecimal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -8,6 +7,7 @@ import static org.chancery.engine.Actor.TWIN;
 import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
 import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -207,8 +207,15 @@ class AlertServiceTest {
                 .filteredOn(job -> job.variables().get("subject").equals("urn:again"))
                 .singleElement()
                 .satisfies(job -> assertThat(job.variables())
-                        .containsAllEntriesOf(
-                                Map.of("alert", first, "evidence", EVIDENCE, "value", new BigDecimal("61.5"), "reason", REASON)));
+                        .containsAllEntriesOf(Map.of(
+                                "alert",
+                                first,
+                                "evidence",
+                                EVIDENCE,
+                                "value",
+                                new BigDecimal("61.5"),
+                                "reason",
+                                REASON)));
         jobs.forEach(job -> cityCases.complete(job, Map.of()));
 
         String third = alerts.raise(TWIN, breach("urn:again", 2));
