@@ -30,6 +30,14 @@ public interface EngineModule {
     }
 
     /**
+     * Returns the suffixes, such as {@code .register}, of the files in which packs declare things to this module. Each is
+     * a form-js schema with further members. See {@link org.chancery.engine.model.DeploymentExtension}.
+     */
+    default Set<String> declarationSuffixes() {
+        return Set.of();
+    }
+
+    /**
      * Returns the keys of the processes that the module starts for the applicant of an ended case. They have no start
      * form, and no public service can be released while one is missing.
      */

@@ -39,7 +39,14 @@ public record ModelFiles(SortedMap<String, String> texts) {
 
     /** Returns whether a pack can contain a file of this name's type. */
     public static boolean isSupported(String name) {
-        return MODEL_NAME.matcher(name).matches() || isMetadata(name);
+        return MODEL_NAME.matcher(name).matches() || isMetadata(name) || isDeclaration(name);
+    }
+
+    /** Returns whether the file is for an installed {@linkplain EngineModule#declarationSuffixes module}. */
+    public static boolean isDeclaration(String name) {
+        return !name.startsWith(".")
+                && EngineModules.collect(EngineModule::declarationSuffixes).stream()
+                        .anyMatch(name::endsWith);
     }
 
     /** Returns whether the file describes the pack, and has no effect on cases. */

@@ -5,12 +5,17 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.RegisterStore;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.ExpressionScope;
+import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseExtension;
@@ -22,32 +27,97 @@ import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.sla.CaseSlaClock;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.engine.delegate.BpmnError;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
+import org.operaton.bpm.engine.impl.bpmn.helper.BpmnProperties;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 
-/** A service task handler's view of its case within the current transaction. */
-final class ServiceTaskContext implements ServiceTaskHandler.Context {
+/** A service task handler's view of its case within the current transaction, with more access for a module's tasks. */
+public final class ServiceTaskContext implements ServiceTaskHandler.Context {
 
     private final DelegateExecution execution;
     private final Connection connection;
     private final SubjectKeyStore keys;
     private final ShardContext shard;
     private final Clock clock;
-    private final Optional<BusinessCalendar> calendar;
+    private final EngineConfig config;
 
-    ServiceTaskContext(
-            DelegateExecution execution,
-            SubjectKeyStore keys,
-            ShardContext shard,
-            Clock clock,
-            Optional<BusinessCalendar> calendar) {
+    ServiceTaskContext(DelegateExecution execution, SubjectKeyStore keys, ShardContext shard, EngineConfig config) {
         this.execution = execution;
         this.connection = TransactionRunner.connection(Context.getCommandContext());
         this.keys = keys;
         this.shard = shard;
-        this.clock = clock;
-        this.calendar = calendar;
+        this.clock = config.clock();
+        this.config = config;
+    }
+
+    /** Returns the context that the engine has passed to a task. */
+    public static ServiceTaskContext of(ServiceTaskHandler.Context context) {
+        return (ServiceTaskContext) context;
+    }
+
+    /** Returns the transaction's connection, which must not be committed or closed. */
+    public Connection connection() {
+        return connection;
+    }
+
+    public ShardContext shard() {
+        return shard;
+    }
+
+    public EngineConfig config() {
+        return config;
+    }
+
+    /** Returns the key of the process that contains the task, which may have been called by another. */
+    public String processKey() {
+        return ((ExecutionEntity) execution).getProcessDefinition().getKey();
+    }
+
+    /** Returns a variable or field that is not personal, as an expression reads it; {@code null} if it is empty. */
+    public Object read(String name) {
+        ExpressionScope scope = new ExpressionScope(execution);
+        Object value = scope.read(name);
+        scope.requireNothingPersonal(name);
+        return value;
+    }
+
+    /** Reads any variable or field. A value that belongs to nobody yet is assigned to the applicant. */
+    public PersonalValue readPersonal(String name) {
+        ExpressionScope scope = new ExpressionScope(execution);
+        Object value = scope.read(name);
+        if (scope.protect(value, "") instanceof PersonalValue personal) {
+            return personal;
+        }
+        CaseEntity caseEntity =
+                new CaseRepository(connection).findByNumber(caseNumber()).orElseThrow();
+        return new PersonalValue(value, Set.of(CaseSubjectIds.of(caseEntity).applicant()), Set.of());
+    }
+
+    /** Sets a variable that is stored encrypted. */
+    public void setPersonalVariable(String name, PersonalValue value) {
+        execution.setVariable(name, value);
+    }
+
+    /**
+     * Returns the exception that ends the task with a BPMN error, if an event catches that code.
+     *
+     * @param otherwise returned if none does, to reject the whole command
+     */
+    public RuntimeException error(String code, EngineException otherwise) {
+        for (ExecutionEntity at = (ExecutionEntity) execution;
+                at != null;
+                at = at.getProcessInstance().getSuperExecution()) {
+            for (ScopeImpl scope = at.getActivity(); scope != null; scope = scope.getFlowScope()) {
+                if (scope.getProperties().get(BpmnProperties.ERROR_EVENT_DEFINITIONS).stream()
+                        .anyMatch(event -> event.catchesError(code))) {
+                    return new BpmnError(code);
+                }
+            }
+        }
+        return otherwise;
     }
 
     @Override
@@ -129,7 +199,8 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
 
     @Override
     public BusinessCalendar calendar() {
-        return calendar.orElseThrow(() -> new IllegalStateException("no service provides a business calendar"));
+        return config.businessCalendar()
+                .orElseThrow(() -> new IllegalStateException("no service provides a business calendar"));
     }
 
     @Override
@@ -143,7 +214,8 @@ final class ServiceTaskContext implements ServiceTaskHandler.Context {
         return new CaseSlaClock(connection, number, ((ExecutionEntity) execution).getRootProcessInstanceId(), now());
     }
 
-    private CaseEventRecorder transitions() {
+    /** Returns the recorder of the case's events. */
+    public CaseEventRecorder transitions() {
         return new CaseEventRecorder(connection, ((ExecutionEntity) execution).getRootProcessInstanceId());
     }
 

@@ -1,10 +1,8 @@
 package org.chancery.engine.cases;
 
 import java.sql.SQLException;
-import java.time.Clock;
-import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
@@ -27,28 +25,25 @@ public final class ServiceTaskDelegate implements JavaDelegate, ExecutionListene
     private final Function<DelegateExecution, ServiceTaskHandler> handlerResolver;
     private final SubjectKeyStore keys;
     private final ShardContext shard;
-    private final Clock clock;
-    private final Optional<BusinessCalendar> calendar;
+    private final EngineConfig config;
 
     /** @param handlerResolver resolves the handler, which may depend on the calling execution */
     public ServiceTaskDelegate(
             Function<DelegateExecution, ServiceTaskHandler> handlerResolver,
             SubjectKeyStore keys,
             ShardContext shard,
-            Clock clock,
-            Optional<BusinessCalendar> calendar) {
+            EngineConfig config) {
         this.handlerResolver = handlerResolver;
         this.keys = keys;
         this.shard = shard;
-        this.clock = clock;
-        this.calendar = calendar;
+        this.config = config;
     }
 
     /** @throws RedactedException if the handler fails; its message is dropped because it may contain personal data */
     @Override
     public void execute(DelegateExecution execution) {
         try {
-            handlerResolver.apply(execution).run(new ServiceTaskContext(execution, keys, shard, clock, calendar));
+            handlerResolver.apply(execution).run(new ServiceTaskContext(execution, keys, shard, config));
         } catch (EngineException.NotCurrent | EngineException.NoQuorum unavailable) {
             throw isRetryable(unavailable) ? new OptimisticLockingException(unavailable.code()) : unavailable;
         } catch (RuntimeException e) {

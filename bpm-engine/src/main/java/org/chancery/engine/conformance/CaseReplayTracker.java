@@ -12,12 +12,19 @@ final class CaseReplayTracker {
     private final CaseReplayer replay;
     private final DeploymentTracker deployments;
     private final LedgerTimeTracker times;
+    private final ModuleCheckerRunner modules;
     private Optional<ModelRef> model = Optional.empty();
     private long[] leaves = new long[4];
     private int entries;
     private long steps;
 
-    CaseReplayTracker(String name, CaseReplayer replay, DeploymentTracker deployments, LedgerTimeTracker times) {
+    CaseReplayTracker(
+            String name,
+            CaseReplayer replay,
+            DeploymentTracker deployments,
+            LedgerTimeTracker times,
+            ModuleCheckerRunner modules) {
+        this.modules = modules;
         this.name = name;
         this.replay = replay;
         this.deployments = deployments;
@@ -70,6 +77,9 @@ final class CaseReplayTracker {
 
     /** Finishes the entry and returns its findings. */
     List<CheckerFinding> endEntry() {
+        if (!replay.isUncheckable()) { // otherwise the modules have not seen its tasks
+            modules.findings(name, lastLeaf()).forEach(replay.findings()::add);
+        }
         replay.endOfRecord();
         return replay.findings().drainNew();
     }

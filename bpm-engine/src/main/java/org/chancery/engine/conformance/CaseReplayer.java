@@ -2,7 +2,6 @@ package org.chancery.engine.conformance;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.engine.conformance.ProcessNode.Kind;
@@ -33,10 +32,9 @@ final class CaseReplayer {
             "message-returned");
 
     /** The same, as declared by the modules that this witness has installed. */
-    static final Set<String> MODULE_TRANSITIONS =
-            ServiceLoader.load(ConformanceExtension.class, CaseReplayer.class.getClassLoader()).stream()
-                    .flatMap(module -> module.get().nonFlowTransitions().stream())
-                    .collect(Collectors.toUnmodifiableSet());
+    static final Set<String> MODULE_TRANSITIONS = ModuleCheckerRunner.EXTENSIONS.stream()
+            .flatMap(module -> module.nonFlowTransitions().stream())
+            .collect(Collectors.toUnmodifiableSet());
 
     private final VerifiedModelCache models;
     private final FeelEvaluator feel;
@@ -50,6 +48,7 @@ final class CaseReplayer {
     private RecordCheckState recordState = new RecordCheckState();
     private VariableChecker variables;
     private Optional<RecordStep> last = Optional.empty();
+    private Optional<ModuleChecker.Task> startedTask = Optional.empty();
     /**
      * The first entry that cannot be checked, because of a missing model, an unreadable record or a checker failure.
      */
@@ -79,6 +78,11 @@ final class CaseReplayer {
         return timers;
     }
 
+    /** Returns the task that the last transition started, if it calls a handler. */
+    Optional<ModuleChecker.Task> startedTask() {
+        return startedTask;
+    }
+
     /** Returns whether checking has stopped, for both deviations and omissions. */
     boolean isUncheckable() {
         return checkableUntil < Long.MAX_VALUE;
@@ -99,6 +103,7 @@ final class CaseReplayer {
      * findings remain.
      */
     void apply(RecordStep step) {
+        startedTask = Optional.empty();
         try {
             if (DeviationRecordChecker.accepts(step)) {
                 last = Optional.of(step);
@@ -209,6 +214,15 @@ final class CaseReplayer {
         }
         variables.onActivityStarted(step, activity);
         timers.setTimers(activity);
+        startedTask = activity.node
+                .handlerCall()
+                .filter(call -> !activity.multiInstanceBody)
+                .map(call -> {
+                    Map<String, Object> facts = activity.variables();
+                    facts.values().removeIf(value -> value == ReplayScope.WITHHELD);
+                    return new ModuleChecker.Task(
+                            activity.scope.ref.key(), activity.node.id(), call.name(), call.properties(), facts);
+                });
     }
 
     private Optional<ReplayedActivity> startActivity(RecordStep step) {

@@ -20,13 +20,15 @@ import org.chancery.engine.value.CaseValues;
 import org.operaton.bpm.model.bpmn.Bpmn;
 
 /**
- * A digest of what determines the checker's results: its own classes and resources, and the versions of its model and
+ * A digest of what determines the checker's results: its own and its modules' classes and resources, and the versions of its model and
  * FEEL libraries. Entries checked under another digest are rechecked, so rule changes need no manual version bump.
  */
 final class CheckerRulesDigest {
 
-    private static final List<Class<?>> PACKAGES =
-            List.of(CheckerRulesDigest.class, FeelExpression.class, CaseValues.class);
+    private static final List<Class<?>> PACKAGES = Stream.concat(
+                    Stream.of(CheckerRulesDigest.class, FeelExpression.class, CaseValues.class),
+                    ModuleCheckerRunner.EXTENSIONS.stream().<Class<?>>map(ConformanceExtension::getClass))
+            .toList();
 
     private static final Optional<String> DIGEST = compute();
 
@@ -66,7 +68,7 @@ final class CheckerRulesDigest {
             Path directory = Path.of(classUrl.toURI()).getParent();
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    parts.put(file.getFileName().toString(), VerifiedModelCache.hash(Files.readAllBytes(file)));
+                    parts.put(path + file.getFileName(), VerifiedModelCache.hash(Files.readAllBytes(file)));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package org.chancery.engine.conformance;
 
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -10,4 +11,9 @@ public interface ConformanceExtension {
 
     /** Returns the module's transition types that belong to a case but do not move its tokens. */
     Set<String> nonFlowTransitions();
+
+    /** Creates the checker of the module's rules across cases, if it has any. Called once for each pass over a log. */
+    default Optional<ModuleChecker> newChecker(ModuleChecker.Store store) {
+        return Optional.empty();
+    }
 }

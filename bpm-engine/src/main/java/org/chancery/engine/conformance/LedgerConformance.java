@@ -23,6 +23,7 @@ public final class LedgerConformance {
     private final MembershipChangeChecker nodes = new MembershipChangeChecker();
     private final AnchorChecker anchors = new AnchorChecker();
     private final TenancyErasureChecker tenancies = new TenancyErasureChecker();
+    private final ModuleCheckerRunner modules;
     private final InstantSource clock;
     private final List<CheckerFinding> unreadable = new ArrayList<>();
     /** Ended cases with new records since the last call to {@link #ended}. */
@@ -47,10 +48,12 @@ public final class LedgerConformance {
     /** @param limit the number of cases held in memory if there is a store for less recent ones */
     LedgerConformance(ModelFileSource modelSource, InstantSource clock, Optional<CheckerStateStore> store, int limit) {
         this.clock = clock;
+        modules = new ModuleCheckerRunner(store);
         models = new VerifiedModelCache(store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known))
                 .orElse(modelSource));
         cases = new TrackedCaseCache(
-                name -> new CaseReplayTracker(name, new CaseReplayer(name, models, deployments), deployments, times),
+                name -> new CaseReplayTracker(
+                        name, new CaseReplayer(name, models, deployments), deployments, times, modules),
                 store,
                 limit);
     }
@@ -137,6 +140,8 @@ public final class LedgerConformance {
         }
         List<CheckerFinding> found = new ArrayList<>();
         for (RecordStep step : entry.steps()) {
+            Optional<CaseReplayTracker> running =
+                    Optional.ofNullable(affected.get(step.caseName())).filter(tracker -> !tracker.hasEnded());
             if (MembershipChangeChecker.accepts(step)) {
                 nodes.apply(step).ifPresent(found::add);
             } else if (AnchorChecker.accepts(step)) {
@@ -148,7 +153,15 @@ public final class LedgerConformance {
             } else if (ParsedEntry.isCaseStep(step)) {
                 affected.get(step.caseName()).apply(step);
             }
+            modules.add(
+                    step,
+                    step.type(),
+                    running.flatMap(tracker -> tracker.replay().startedTask()));
+            if (running.filter(CaseReplayTracker::hasEnded).isPresent()) {
+                modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty());
+            }
         }
+        found.addAll(modules.endRecord());
         affected.values().forEach(tracker -> found.addAll(tracker.endEntry()));
         return found;
     }
@@ -207,6 +220,7 @@ public final class LedgerConformance {
         nodes.write(out);
         anchors.write(out);
         tenancies.write(out);
+        modules.write(out);
         out.writeStrings(ended);
         return out.writeStrings(models.missing()).toByteArray();
     }
@@ -221,6 +235,7 @@ public final class LedgerConformance {
         nodes.read(in);
         anchors.read(in);
         tenancies.read(in);
+        modules.read(in);
         ended.addAll(in.readStrings());
         models.restoreMissing(in.readStrings());
     }

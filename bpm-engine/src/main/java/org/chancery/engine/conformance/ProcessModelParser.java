@@ -183,8 +183,20 @@ public final class ProcessModelParser {
                 attribute(element, "calledElement"),
                 parseBinding(element, kind == Kind.CALL ? "calledElement" : "decisionRef"),
                 VariableMapping.parseAll(element),
-                !extension(child(element, "messageEventDefinition").orElse(element), "delegateExpression")
-                        .isEmpty());
+                parseHandlerCall(element));
+    }
+
+    private static Optional<ProcessNode.HandlerCall> parseHandlerCall(DomElement element) {
+        String call = extension(child(element, "messageEventDefinition").orElse(element), "delegateExpression");
+        if (call.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> properties = new HashMap<>();
+        ModelDom.extensions(element, "property")
+                .forEach(property -> properties.putIfAbsent(
+                        attribute(property, "name"),
+                        attribute(property, "value").strip()));
+        return Optional.of(new ProcessNode.HandlerCall(call.replaceAll("[$#{}\\s]", ""), properties));
     }
 
     private static MultiInstance parseMultiInstance(DomElement loop) {

@@ -1,6 +1,7 @@
 package org.chancery.engine.conformance;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,7 +12,7 @@ import java.util.Set;
  * @param attachedTo the host activity of a boundary event, or the activity that a compensation handler compensates
  * @param asyncBefore whether it has an asynchronous continuation before it starts
  * @param asyncAfter whether it has one after it ends
- * @param callsHandler whether it runs Java code, which may set any variable
+ * @param handlerCall the Java code that it runs, which may set any variable
  */
 public record ProcessNode(
         String id,
@@ -31,7 +32,14 @@ public record ProcessNode(
         String calledElement,
         Binding binding,
         List<VariableMapping> mappings,
-        boolean callsHandler) {
+        Optional<HandlerCall> handlerCall) {
+
+    /** A handler or template, with the node's extension properties. */
+    record HandlerCall(String name, Map<String, String> properties) {}
+
+    public boolean callsHandler() {
+        return handlerCall.isPresent();
+    }
 
     public enum Kind {
         PROCESS,

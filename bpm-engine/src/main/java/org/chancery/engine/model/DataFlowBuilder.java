@@ -411,11 +411,19 @@ final class DataFlowBuilder {
                     .forEach(name -> read(
                             site(task, name),
                             ExpressionSignature.variable(name),
-                            Input.required(StaticType.ANY),
+                            template.optionalInputs().contains(name) ? Input.ANY : Input.required(StaticType.ANY),
                             variables,
                             ready,
                             true));
+            template.personalInputs().stream()
+                    .sorted()
+                    .forEach(
+                            name -> variables.read(ready, site(task, name), ExpressionSignature.variable(name), false));
             template.outputs().forEach((name, type) -> variables.write(done, name, type));
+            template.personalOutputs().forEach(name -> variables.writePersonal(done, site(task, name), name));
+            if (template.throwsErrors()) {
+                thrown.add(new Thrown(Optional.empty(), ready));
+            }
         });
         Optional<String> decision = BpmnDom.extension(task, "decisionRef");
         decision.or(() -> BpmnDom.extension(task, "expression")).ifPresent(text -> {

@@ -38,12 +38,13 @@ public final class DeploymentGuard implements Deployer {
         }
         Map<String, byte[]> resources = new HashMap<>();
         deployment.getResources().forEach((name, resource) -> resources.put(name, resource.getBytes()));
-        List<Finding> findings = new DeploymentValidator(
-                        checker, resources, ActorContext.current().isPresent())
-                .errors();
+        DeploymentValidator validator = new DeploymentValidator(
+                checker, resources, ActorContext.current().isPresent());
+        List<Finding> findings = validator.errors();
         if (!findings.isEmpty()) {
             throw new ModelRefused(findings);
         }
+        validator.notifyModules();
     }
 
     /** @param actor empty means the node itself */

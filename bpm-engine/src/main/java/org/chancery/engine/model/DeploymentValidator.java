@@ -2,17 +2,23 @@ package org.chancery.engine.model;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineModules;
+import org.chancery.engine.FieldValidator;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PackManifest;
 import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.model.lint.BpmnLinter;
@@ -31,8 +37,8 @@ import org.operaton.bpm.engine.impl.persistence.entity.ResourceEntity;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
 /**
- * Runs all checks on a set of files, for a deployment or a dry run. Read-only; must be created and used within one
- * engine command.
+ * Runs all checks on a set of files, for a deployment or a dry run. Must be created and used within one engine
+ * command.
  */
 final class DeploymentValidator {
 
@@ -43,6 +49,7 @@ final class DeploymentValidator {
     private final List<BpmnLinter> linters;
     private final List<Finding> dataFlow;
     private final OrganisationRules organisation;
+    private final Map<String, FieldValidator> fieldChecks;
 
     /**
      * @param resources file name to content
@@ -50,11 +57,10 @@ final class DeploymentValidator {
      */
     DeploymentValidator(ModelRuleChecker checker, Map<String, byte[]> resources, boolean checkOrganisation) {
         this.resources = new TreeMap<>(resources);
+        this.fieldChecks = checker.fieldChecks();
         this.files = checker.read(resources, DeploymentValidator::isDeployed, readErrors);
         this.dataFlow = applyRules(List.of(new DataFlowRule(key -> readDeployed(checker, key), findCallers(checker))));
-        this.organisation = checkOrganisation
-                ? OrganisationRules.read(TransactionRunner.connection(Context.getCommandContext()))
-                : new OrganisationRules(Set.of());
+        this.organisation = checkOrganisation ? OrganisationRules.read(connection()) : new OrganisationRules(Set.of());
         this.linters = files.processes().stream()
                 .map(file -> new BpmnLinter(file.name(), file.graph()))
                 .toList();
@@ -67,6 +73,7 @@ final class DeploymentValidator {
         findings.addAll(applyRules(List.of(new StartMessageRule(DeploymentValidator::findProcessStartedBy))));
         if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // all files were readable
             findings.addAll(checkCrossProcessSeparation());
+            forEachModule((module, pack) -> findings.addAll(module.check(connection(), pack)));
             if (resources.containsKey(PackManifest.FILE)) {
                 String manifest = new String(resources.get(PackManifest.FILE), StandardCharsets.UTF_8);
                 findings.addAll(applyRules(List.of(new ManifestRule(manifest))));
@@ -91,6 +98,32 @@ final class DeploymentValidator {
                         && findings.stream().noneMatch(found -> isDuplicate(found, problem)))
                 .toList());
         return findings;
+    }
+
+    /** Lets the modules store what the files declare. Only for a deployment without {@link #errors}. */
+    void notifyModules() {
+        forEachModule((module, pack) -> module.onDeployed(connection(), pack));
+    }
+
+    private void forEachModule(BiConsumer<DeploymentExtension, DeploymentExtension.Pack> action) {
+        EngineModules.implementing(DeploymentExtension.class).forEach(module -> action.accept(module, toPack()));
+    }
+
+    private DeploymentExtension.Pack toPack() {
+        ModelFiles texts = ModelFiles.read(resources);
+        String main = texts.manifest().map(PackManifest::process).orElse("");
+        return new DeploymentExtension.Pack(
+                texts,
+                files.executableProcesses()
+                        .map(ParsedDeployment.Process::key)
+                        .sorted(Comparator.comparing(key -> !key.equals(main)))
+                        .toList(),
+                files.executableProcesses().flatMap(TemplateRule::findTasks).toList(),
+                fieldChecks);
+    }
+
+    private static Connection connection() {
+        return TransactionRunner.connection(Context.getCommandContext());
     }
 
     List<Finding> warnings() {

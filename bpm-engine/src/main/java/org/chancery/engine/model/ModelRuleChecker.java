@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.FieldValidator;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.conformance.SchemaLocationGuard;
@@ -56,15 +57,15 @@ public final class ModelRuleChecker {
             DecisionRules.analyseTables(ModelCheckService.Result::errors));
 
     private final Set<String> handlerNames;
-    private final Set<String> fieldCheckNames;
+    private final Map<String, FieldValidator> fieldChecks;
 
     /**
      * @param handlerNames the service task handlers that models may call
-     * @param fieldCheckNames the checks that form fields may reference
+     * @param fieldChecks the checks that form fields may reference
      */
-    public ModelRuleChecker(Set<String> handlerNames, Set<String> fieldCheckNames) {
+    public ModelRuleChecker(Set<String> handlerNames, Map<String, FieldValidator> fieldChecks) {
         this.handlerNames = Set.copyOf(handlerNames);
-        this.fieldCheckNames = Set.copyOf(fieldCheckNames);
+        this.fieldChecks = Map.copyOf(fieldChecks);
     }
 
     /**
@@ -77,6 +78,10 @@ public final class ModelRuleChecker {
         ParsedDeployment files = read(resources, isDeployed, findings);
         RULES.stream().flatMap(rule -> rule.check(files)).forEach(findings::add);
         return findings;
+    }
+
+    Map<String, FieldValidator> fieldChecks() {
+        return fieldChecks;
     }
 
     /** @param findings collects the errors in individual files */
@@ -102,7 +107,7 @@ public final class ModelRuleChecker {
                 case "form" -> readForm(name, content, forms, personal, subjects, findings);
                 case "properties" -> findings.addAll(TextResourceParser.check(name, content));
                 default -> {
-                    if (!ModelFiles.isMetadata(name)) {
+                    if (!ModelFiles.isMetadata(name) && !ModelFiles.isDeclaration(name)) {
                         findings.add(new Finding(name, "", "model.file-type", Map.of()));
                     }
                 }
@@ -144,7 +149,7 @@ public final class ModelRuleChecker {
             findings.addAll(subjects.check(name, form));
             allFields(form.fields())
                     .filter(field -> field.check().isPresent()
-                            && !fieldCheckNames.contains(field.check().get()))
+                            && !fieldChecks.containsKey(field.check().get()))
                     .forEach(field -> findings.add(new Finding(
                             name,
                             field.key(),

@@ -22,7 +22,8 @@ final class TemplateRule implements ModelRule.ElementRule {
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
         Stream<Finding> entered = tryParse(element).stream()
-                .flatMap(task -> task.outputs().keySet().stream().sorted())
+                .flatMap(task -> Stream.concat(task.outputs().keySet().stream(), task.personalOutputs().stream())
+                        .sorted())
                 .filter(name -> files.forms().values().stream()
                         .flatMap(form -> form.field(name).stream())
                         .anyMatch(field -> !field.readOnly()))
@@ -53,6 +54,16 @@ final class TemplateRule implements ModelRule.ElementRule {
         } catch (InvalidPropertyException invalid) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the configured tasks of a process. */
+    static Stream<DeploymentExtension.Task> findTasks(ParsedDeployment.Process process) {
+        Element root = process.scope().element();
+        boolean sharded = BpmnDom.property(root, ProcessMetadata.JURISDICTION).isPresent();
+        return BpmnDom.walk(root)
+                .flatMap(element -> tryParse(element).stream()
+                        .map(task -> new DeploymentExtension.Task(
+                                process.file().name(), process.key(), BpmnDom.idOf(element), task, sharded)));
     }
 
     /** Returns the name of the handler that an element calls. */

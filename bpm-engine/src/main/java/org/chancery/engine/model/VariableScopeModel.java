@@ -78,6 +78,13 @@ record VariableScopeModel(
         graph.add(point, new Write(resolve(name), type, List.of(), Set.of()));
     }
 
+    void writePersonal(Point point, Site site, String name) {
+        graph.add(point, new Write(resolve(name), StaticType.ANY, List.of(), Set.of(Trait.PERSONAL)));
+        if (publicFacts.contains(name)) {
+            read(point, site, ExpressionSignature.variable(name), true);
+        }
+    }
+
     void submit(Point point, FormSchema form) {
         form.fields().stream().filter(field -> !field.readOnly()).forEach(field -> {
             Set<Trait> traits = EnumSet.noneOf(Trait.class);

@@ -26,6 +26,7 @@ import org.operaton.bpm.engine.ProcessEngine;
  * @param services takes the module's services
  * @param leaderTasks takes its background tasks. They run on the shard's leader when it becomes writable and then every
  *     few seconds, and must be safe to repeat.
+ * @param stopActions takes what closes its files and threads when the shard stops. A sandbox engine does not run them.
  * @param transactions runs a block as one database transaction and one ledger record
  * @param keys the keys that encrypt each person's data
  * @param decryptor decrypts a leaf's private part
@@ -33,6 +34,7 @@ import org.operaton.bpm.engine.ProcessEngine;
 public record ModuleContext(
         ServiceRegistry services,
         List<Runnable> leaderTasks,
+        List<Runnable> stopActions,
         TransactionRunner transactions,
         EngineConfig config,
         ShardContext shard,

@@ -139,6 +139,7 @@ public final class EngineBootstrap {
             ServiceInvoker local,
             LeaderTaskScheduler leaderTasks,
             CachePrefetcher prefetcher,
+            List<Runnable> stopActions,
             Runnable deployServices,
             DefaultModelService models) {
 
@@ -180,7 +181,7 @@ public final class EngineBootstrap {
     }
 
     private ServiceTaskDelegate delegate(Function<DelegateExecution, ServiceTaskHandler> handler) {
-        return new ServiceTaskDelegate(handler, keys, shard, config.clock(), config.businessCalendar());
+        return new ServiceTaskDelegate(handler, keys, shard, config);
     }
 
     private ServiceTaskHandler findTemplate(DelegateExecution execution) {
@@ -244,7 +245,7 @@ public final class EngineBootstrap {
     }
 
     private ModelRuleChecker modelCheck() {
-        return new ModelRuleChecker(handlerNames(), config.checks().keySet());
+        return new ModelRuleChecker(handlerNames(), config.checks());
     }
 
     private Set<String> handlerNames() {
@@ -328,6 +329,7 @@ public final class EngineBootstrap {
         ModuleContext context = new ModuleContext(
                 services,
                 leaderTasks,
+                new ArrayList<>(),
                 transactions,
                 config,
                 shard,
@@ -349,6 +351,7 @@ public final class EngineBootstrap {
                 new ExceptionTranslator(deployer.deniedAttempts().interceptor(new AuthorizationInterceptor(services))),
                 new LeaderTaskScheduler(leaderTasks, config.timers().leaderTasks()),
                 prefetcher,
+                context.stopActions(),
                 // new models may call handlers that nodes on the previous release do not have
                 () -> upgrades.whenLatestActive(() -> deployServices(deployer, transactions)),
                 models);

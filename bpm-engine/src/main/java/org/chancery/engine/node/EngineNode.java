@@ -421,6 +421,7 @@ public final class EngineNode implements Engine {
     private void closeEngine() {
         components.leaderTasks().close();
         components.prefetcher().close();
+        components.stopActions().forEach(Runnable::run);
         engine.close();
     }
 }

@@ -21,6 +21,26 @@ public interface TemplateTask extends ServiceTaskHandler {
         return Map.of();
     }
 
+    /** Returns the variables and fields that must be set on every path to the task, but may be empty or personal. */
+    default Set<String> personalInputs() {
+        return Set.of();
+    }
+
+    /** Returns those of the {@link #inputs} that may be empty. */
+    default Set<String> optionalInputs() {
+        return Set.of();
+    }
+
+    /** Returns the variables that the task sets to personal values, which are stored encrypted. */
+    default Set<String> personalOutputs() {
+        return Set.of();
+    }
+
+    /** Returns whether the task can end with a BPMN error, in which case it sets nothing. */
+    default boolean throwsErrors() {
+        return false;
+    }
+
     /** Returns the outputs that the case page shows as results. */
     default Set<String> results() {
         return Set.of();

@@ -94,7 +94,7 @@ final class ThirdPartyModelRunner {
                 resources.put(decision + ".dmn", Files.readAllBytes(holder.get()));
             }
         }
-        List<Finding> findings = new ModelRuleChecker(Set.of(), Set.of())
+        List<Finding> findings = new ModelRuleChecker(Set.of(), Map.of())
                 .check(resources, walker::isDeployed).stream()
                         .filter(found -> !SERVICE_ONLY_RULES.contains(found.code()))
                         .toList();

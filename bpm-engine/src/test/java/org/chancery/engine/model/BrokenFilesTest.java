@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that an unreadable file is rejected at deployment, not when a page that needs it is opened. */
 class BrokenFilesTest {
 
-    private final ModelRuleChecker check = new ModelRuleChecker(Set.of(), Set.of());
+    private final ModelRuleChecker check = new ModelRuleChecker(Set.of(), Map.of());
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

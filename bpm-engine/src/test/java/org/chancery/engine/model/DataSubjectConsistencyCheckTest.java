@@ -23,7 +23,7 @@ class DataSubjectConsistencyCheckTest {
 
     @Test
     void formThatForgetsWhomAFieldIsAboutIsRejectedAndOneThatOnlyShowsItIsNot() {
-        ModelRuleChecker check = new ModelRuleChecker(Set.of(), Set.of());
+        ModelRuleChecker check = new ModelRuleChecker(Set.of(), Map.of());
         assertThat(check.check(forms(""), key -> false)).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("form.subject");
             assertThat(finding.resource()).isEqualTo("b.form");
@@ -42,7 +42,7 @@ class DataSubjectConsistencyCheckTest {
     /** The task service would show the encrypted value in the public field and store it as a variable on completion. */
     @Test
     void encryptedFieldCannotBePublicInAnotherForm() {
-        ModelRuleChecker check = new ModelRuleChecker(Set.of(), Set.of());
+        ModelRuleChecker check = new ModelRuleChecker(Set.of(), Map.of());
         String clear = ",\"properties\":{\"privacy\":\"public\"}";
         Map<String, byte[]> encryptedFirst = forms(clear);
         Map<String, byte[]> clearFirst = Map.of("a.form", form("a", clear), "b.form", form("b", ""));

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
@@ -11,7 +12,8 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 final class ModelCheckFixture {
 
     /** A checker with one service task handler and one field validator. */
-    static final ModelRuleChecker CHECK = new ModelRuleChecker(Set.of("issueCode"), Set.of("citizen-id"));
+    static final ModelRuleChecker CHECK =
+            new ModelRuleChecker(Set.of("issueCode"), Map.of("citizen-id", value -> Optional.empty()));
 
     private ModelCheckFixture() {}
 

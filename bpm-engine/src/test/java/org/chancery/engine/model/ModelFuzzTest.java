@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Fuzzes the parsers and rules that every deployed file passes first. They report findings and never throw. */
 class ModelFuzzTest implements FuzzHarness.FuzzTarget {
 
-    private final ModelRuleChecker checker = new ModelRuleChecker(Set.of(), Set.of());
+    private final ModelRuleChecker checker = new ModelRuleChecker(Set.of(), Map.of());
 
     @Test
     @Tag(Suite.FAULTS)

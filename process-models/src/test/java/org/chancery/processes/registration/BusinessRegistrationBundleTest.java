@@ -60,8 +60,7 @@ class BusinessRegistrationBundleTest {
 
     @Test
     void satisfiesEveryRuleForDeployments() {
-        assertThat(new ModelRuleChecker(bundle.handlers().keySet(), checks.keySet())
-                        .check(bundle.resources(), key -> false))
+        assertThat(new ModelRuleChecker(bundle.handlers().keySet(), checks).check(bundle.resources(), key -> false))
                 .isEmpty();
     }
 

@@ -1,0 +1,30 @@
+package org.chancery.engine.model;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.FieldValidator;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.template.TemplateTask;
+
+/** A module that checks its declarations and tasks in a pack, and stores what a deployed pack declares. */
+public interface DeploymentExtension extends EngineModule {
+
+    /** Returns the pack's errors. Also called for drafts and on standbys, so it must neither write nor lock. */
+    List<Finding> check(Connection connection, Pack pack);
+
+    /** Called in the transaction that deploys a pack without errors, in the main shard only. */
+    void onDeployed(Connection connection, Pack pack);
+
+    /**
+     * @param processes the keys of its executable processes, the main one first
+     * @param tasks its correctly configured template tasks
+     * @param fieldChecks the validators that fields may name
+     */
+    record Pack(ModelFiles files, List<String> processes, List<Task> tasks, Map<String, FieldValidator> fieldChecks) {}
+
+    /** @param sharded whether the process has a jurisdiction, so that its cases may run outside the main shard */
+    record Task(String file, String process, String element, TemplateTask template, boolean sharded) {}
+}
