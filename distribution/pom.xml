@@ -38,6 +38,11 @@
       <artifactId>ratings</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>registers</artifactId>
+      <version>${project.version}</version>
+    </dependency>
 
     <dependency>
       <groupId>ch.qos.logback</groupId>

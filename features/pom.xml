@@ -21,6 +21,7 @@
     <module>ratings</module>
     <module>city</module>
     <module>reports</module>
+    <module>registers</module>
   </modules>
 
   <dependencies>

@@ -1,0 +1,45 @@
+package org.chancery.features.registers;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import org.chancery.engine.form.FormField;
+
+/**
+ * What a file {@code NAME.register} declares: a form-js schema whose {@code id} is the register's name, with the rules in
+ * its member {@code register}. The owning pack's texts {@code register.NAME}, {@code field.KEY},
+ * {@code option.KEY.VALUE} and {@code invariant.NAME} translate it.
+ *
+ * @param key the field that identifies an entry
+ * @param open whether anyone may read the keys and the values that are not personal
+ * @param custodian the department that reads all values, and loads files
+ * @param indexes the fields by which entries can be searched
+ * @param fileHash the field with the SHA-256 of a file in lower-case hex, against which readers can check their copy
+ * @param writers the processes of other packs that may write
+ * @param readers the processes of other packs that may read, if the register is not open
+ * @param overrideHolds the processes that may write an entry that another case holds
+ * @param invariants FEEL conditions by name, which every version must meet
+ */
+public record RegisterDeclaration(
+        String name,
+        List<FormField> fields,
+        String key,
+        boolean open,
+        String custodian,
+        Set<String> indexes,
+        Optional<String> fileHash,
+        Set<String> writers,
+        Set<String> readers,
+        Set<String> overrideHolds,
+        SortedMap<String, String> invariants) {
+
+    public static final String SUFFIX = ".register";
+
+    /** The longest key, and the longest indexed prefix of a value, in UTF-16 units. */
+    public static final int MAX_KEY_LENGTH = 128;
+
+    public Optional<FormField> field(String name) {
+        return fields.stream().filter(field -> field.key().equals(name)).findFirst();
+    }
+}

@@ -1,0 +1,123 @@
+package org.chancery.features.registers;
+
+import static org.chancery.engine.Permission.Check.OBJECT;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
+import org.chancery.engine.RouteByCase;
+
+/**
+ * Reads registers (ADR 0060). Only the steps of cases and {@linkplain RegisterLoadService approved loads} write them.
+ * Anyone may read an open register; a closed one needs its custodian's department or an auditor. Only the custodian sees
+ * personal values. A register that the user may not read is {@link EngineException.NotFound}. Thread-safe.
+ */
+public interface RegisterService {
+
+    /** A visitor who has not signed in. */
+    Actor ANONYMOUS = new Actor("(anonymous)", "public", Set.of(), Set.of());
+
+    int PAGE_SIZE = 50;
+
+    /** Returns the registers that the user may read, by name. */
+    @Permission(OBJECT)
+    List<Register> list(Actor actor);
+
+    @Permission(OBJECT)
+    Register get(Actor actor, String register);
+
+    /**
+     * Returns the latest versions of up to {@link #PAGE_SIZE} entries, including closed ones.
+     *
+     * @param field the key or an indexed field; results are ordered by it
+     * @param prefix the start of its value; empty for all
+     * @param after the {@link Page#next} of the previous page; empty for the first
+     * @throws EngineException.InvalidInput if the field is not indexed
+     */
+    @Permission(OBJECT)
+    Page search(Actor actor, String register, String field, String prefix, String after);
+
+    /**
+     * Returns the version that applied on a day, according to what had been recorded by a moment. It may be closed.
+     *
+     * @param validOn by default today
+     * @param recordedBy by default now
+     */
+    @Permission(OBJECT)
+    Optional<Entry> find(
+            Actor actor, String register, String key, Optional<LocalDate> validOn, Optional<Instant> recordedBy);
+
+    /**
+     * Returns up to {@link #PAGE_SIZE} versions, newest first.
+     *
+     * @param before returns only lower versions; {@link Integer#MAX_VALUE} for the newest
+     */
+    @Permission(OBJECT)
+    List<Entry> history(Actor actor, String register, String key, int before);
+
+    /** Returns whether a case holds the entry. */
+    @Permission(OBJECT)
+    boolean isHeld(Actor actor, String register, String key);
+
+    /**
+     * Returns a file that proves offline what the entry's latest version is, or that it has none. See
+     * {@code docs/reference/extracts.md}. Waits a few seconds if the entry has just changed.
+     *
+     * @throws EngineException.NotCurrent if no root that covers the entry is recorded yet
+     */
+    @Permission(OBJECT)
+    String extract(Actor actor, String register, String key);
+
+    /** Like {@link #extract}, for the status of a case that the user may see. It shows that a receipt is not revoked. */
+    @Permission(OBJECT)
+    String statusExtract(Actor actor, @RouteByCase String caseNumber);
+
+    /**
+     * @param definitionId the latest version of the owning service, whose texts translate the register
+     * @param custodian whether the user belongs to the custodian
+     */
+    record Register(RegisterDeclaration declaration, String definitionId, boolean custodian) {}
+
+    /** What created a version. */
+    enum Change {
+        CREATE,
+        UPDATE,
+        /** Replaces the previous version for the whole of its period. */
+        CORRECT,
+        CLOSE,
+        LOAD
+    }
+
+    /**
+     * One version of an entry.
+     *
+     * @param version counted from 1
+     * @param validFrom the first day on which it applies, in the office's zone
+     * @param closed whether the entry ends on that day
+     * @param source the number of the case, or the id of the load; only for the custodian and auditors
+     * @param values the {@linkplain org.chancery.engine.value.CaseValues case values} that the user may read, by field;
+     *     empty fields are omitted
+     * @param withheld the personal fields that the user may not read
+     * @param erased the personal fields whose subject was erased
+     */
+    record Entry(
+            String key,
+            int version,
+            LocalDate validFrom,
+            boolean closed,
+            Change change,
+            Instant recordedAt,
+            Optional<String> source,
+            Map<String, Object> values,
+            Set<String> withheld,
+            Set<String> erased) {}
+
+    /** @param next the position of the next page, if there is one */
+    record Page(List<Entry> entries, Optional<String> next) {}
+}

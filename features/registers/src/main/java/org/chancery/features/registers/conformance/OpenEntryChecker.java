@@ -1,0 +1,61 @@
+package org.chancery.features.registers.conformance;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.value.CanonicalJson;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.features.registers.conformance.WitnessState.Rules;
+import org.chancery.ledger.Sha256;
+
+/** Checks the published document of an entry against its map value, its predecessor and the invariants. */
+record OpenEntryChecker(WitnessState state, Rules rules, String register, String slot) {
+
+    /**
+     * Remembers the document for the next version, and returns the code of a finding.
+     *
+     * @param before the slot's previous map value; empty if it had none
+     */
+    Optional<String> check(String before, String value, Object published) {
+        if (!(published instanceof Map<?, ?> document)) {
+            return Optional.of("register-entry");
+        }
+        Optional<Map<?, ?>> previous = state.findDocument(slot).map(json -> (Map<?, ?>) CaseValueCodec.read(json));
+        byte[] json = CanonicalJson.write(document);
+        state.putDocument(slot, json);
+        boolean closed = "CLOSE".equals(document.get("change"));
+        String expected = document.get("version") + (closed ? " closed " : " active ") + Sha256.base64Url(json);
+        if (!expected.equals(value)
+                || !register.equals(document.get("register"))
+                || !slot.equals(WitnessState.slot(register, (String) document.get("key")))
+                || previous.filter(old -> validFrom(document).isBefore(validFrom(old)))
+                        .isPresent()) {
+            return Optional.of("register-entry");
+        }
+        Map<Object, Object> scope = new HashMap<>((Map<?, ?>) CaseValueCodec.decode(document.get("values")));
+        scope.put(
+                "previous",
+                previous.filter(any -> before.contains(" active "))
+                        .map(old -> old.get("values"))
+                        .orElse(null));
+        return closed || rules.invariants().values().stream().allMatch(condition -> holds(condition, scope))
+                ? Optional.empty()
+                : Optional.of("register-invariant");
+    }
+
+    private static LocalDate validFrom(Map<?, ?> document) {
+        return LocalDate.parse((String) document.get("validFrom"));
+    }
+
+    private static boolean holds(String condition, Map<Object, Object> scope) {
+        try {
+            return Boolean.TRUE.equals(FeelExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
+        } catch (EngineException.NotPermitted unusable) {
+            return false;
+        }
+    }
+}

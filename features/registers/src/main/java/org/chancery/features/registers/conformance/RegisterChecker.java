@@ -1,0 +1,248 @@
+package org.chancery.features.registers.conformance;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.chancery.audit.conformance.CheckerStateStore;
+import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.conformance.ModuleChecker;
+import org.chancery.features.registers.conformance.WitnessState.Load;
+import org.chancery.features.registers.conformance.WitnessState.MapChange;
+import org.chancery.features.registers.conformance.WitnessState.Rules;
+import org.chancery.ledger.LedgerException;
+
+/**
+ * Rebuilds the state map from public records, and checks declarations, loads, roots and the steps of cases against it.
+ * It applies a write even if it reports it, so that one lie gives one finding.
+ */
+final class RegisterChecker implements ModuleChecker {
+
+    /** The time between a record's timestamp and its commit, with the skew of clocks. */
+    private static final Duration MAX_DELAY = Duration.ofMinutes(10);
+
+    /** A leader records a root every few seconds. */
+    private static final int MAX_UNCOVERED_CHANGES = 10_000;
+
+    private final Store store;
+    private final List<CheckerFinding> findings = new ArrayList<>();
+
+    /** Loaded on first use, because a store is not readable while its witness starts. */
+    private WitnessState state;
+
+    private boolean mapChanged;
+
+    RegisterChecker(Store store) {
+        this.store = store;
+    }
+
+    @Override
+    public List<CheckerFinding> check(List<Event> events) {
+        if (state == null) {
+            state = new WitnessState(store);
+        }
+        findings.clear();
+        mapChanged = false;
+        RegisterStepChecker steps = new RegisterStepChecker(state, this::report);
+        for (Event event : events) {
+            try {
+                steps.observe(event);
+                apply(event, events);
+            } catch (LedgerException | CheckerStateStore.StateMismatchException unavailable) {
+                throw unavailable;
+            } catch (RuntimeException malformed) {
+                report(event, "register-malformed");
+            }
+        }
+        steps.endOfRecord();
+        if (mapChanged) {
+            NavigableMap<Long, MapChange> changes = state.summary().changes();
+            Event first = events.getFirst();
+            changes.put(first.leaf(), new MapChange(first.recorded().toEpochMilli(), state.root()));
+            if (changes.size() > MAX_UNCOVERED_CHANGES) {
+                changes.pollFirstEntry();
+            }
+        }
+        state.limitMemory();
+        return List.copyOf(findings);
+    }
+
+    private void apply(Event event, List<Event> record) {
+        Map<String, Load> loads = state.summary().loads();
+        switch (event.type()) {
+            case "register-declared" -> declare(event, record);
+            case "entry-written" -> write(event, event.members());
+            case "load-proposed" ->
+                loads.putIfAbsent(
+                        event.text("load"),
+                        new Load(event.text("register"), event.text("by"), false, number(event, "rows")));
+            case "load-approved" -> approve(event);
+            case "entries-loaded" -> load(event);
+            case "load-ended" -> loads.remove(event.text("load"));
+            case "state-root" -> checkRoot(event);
+            case "status" -> {
+                Object status = event.members().get("facts") instanceof Map<?, ?> facts ? facts.get("status") : "";
+                put(
+                        WitnessState.slot("#status", event.caseName()),
+                        status + " " + event.leaf() + " " + event.recorded());
+            }
+            case CASE_ENDED -> state.summary().holders().values().removeIf(event.caseName()::equals);
+            default -> {}
+        }
+    }
+
+    private void declare(Event event, List<Event> record) {
+        String register = event.text("register");
+        if (record.stream()
+                .noneMatch(other -> other.type().equals("deployed")
+                        && other.text("resource").equals(register + ".register")
+                        && other.text("model").equals(event.text("file")))) {
+            report(event, "register-undeployed");
+        }
+        put(WitnessState.slot("#register", register), event.text("file"));
+        Map<String, String> invariants = new TreeMap<>();
+        ((Map<?, ?>) event.members().get("invariants"))
+                .forEach((name, condition) -> invariants.put((String) name, (String) condition));
+        state.summary()
+                .registers()
+                .put(
+                        register,
+                        new Rules(
+                                (Boolean) event.members().get("open"),
+                                texts(event, "writers"),
+                                texts(event, "readers"),
+                                texts(event, "overrideHolds"),
+                                invariants));
+    }
+
+    private void approve(Event event) {
+        Load load = state.summary().loads().get(event.text("load"));
+        if (load == null || load.proposer().equals(event.text("by"))) {
+            report(event, "register-load");
+        } else {
+            state.summary()
+                    .loads()
+                    .put(event.text("load"), new Load(load.register(), load.proposer(), true, load.remaining()));
+        }
+    }
+
+    private void load(Event event) {
+        List<?> entries = (List<?>) event.members().get("entries");
+        Load load = state.summary().loads().get(event.text("load"));
+        if (load == null
+                || !load.approved()
+                || !load.register().equals(event.text("register"))
+                || entries.size() > load.remaining()) {
+            report(event, "register-load");
+        } else {
+            state.summary()
+                    .loads()
+                    .put(
+                            event.text("load"),
+                            new Load(load.register(), load.proposer(), true, load.remaining() - entries.size()));
+        }
+        for (Object entry : entries) {
+            Map<?, ?> members = (Map<?, ?>) entry;
+            if (state.summary().holders().containsKey((String) members.get("slot"))) {
+                report(event, "register-hold");
+            }
+            write(event, members);
+        }
+    }
+
+    /** @param written has the slot, the value and perhaps the entry */
+    private void write(Event event, Map<?, ?> written) {
+        String slot = (String) written.get("slot");
+        String value = (String) written.get("value");
+        if (!WitnessState.isSlot(slot) || !value.matches("[1-9]\\d{0,8} (active|closed) [\\w-]{43}")) {
+            report(event, "register-malformed");
+            return;
+        }
+        String before = state.get(slot);
+        put(slot, value);
+        if (version(value) != version(before) + 1) {
+            report(event, "register-version");
+        }
+        Rules rules = state.summary().registers().get(event.text("register"));
+        if (rules != null && rules.open()) {
+            new OpenEntryChecker(state, rules, event.text("register"), slot)
+                    .check(before, value, written.get("entry"))
+                    .ifPresent(code -> report(event, code));
+        } else if (rules == null) {
+            report(event, "register-right");
+        }
+    }
+
+    private static long version(String value) {
+        return value.isEmpty() ? 0 : Long.parseLong(value.split(" ")[0]);
+    }
+
+    private void put(String slot, String value) {
+        if (value.length() > 200) {
+            throw new IllegalArgumentException("a map value is too long");
+        }
+        state.put(slot, value);
+        mapChanged = true;
+    }
+
+    private void checkRoot(Event event) {
+        long size = number(event, "size");
+        NavigableMap<Long, MapChange> changes = state.summary().changes();
+        Optional<Map.Entry<Long, MapChange>> covered = Optional.ofNullable(changes.lowerEntry(size));
+        if (covered.isEmpty() && changes.size() == MAX_UNCOVERED_CHANGES) {
+            findings.add(finding(CheckerFinding.Kind.NOT_JUDGED, event, "register-root-late"));
+            return;
+        }
+        Instant completeUntil = Optional.ofNullable(changes.ceilingEntry(size))
+                .map(uncovered -> Instant.ofEpochMilli(uncovered.getValue().time()))
+                .orElse(event.recorded());
+        if (size > event.leaf()
+                || covered.filter(last -> last.getValue().root().equals(event.text("root")))
+                        .isEmpty()
+                || Instant.parse(event.text("asOf")).isAfter(completeUntil.plus(MAX_DELAY))) {
+            report(event, "register-root");
+        } else {
+            changes.headMap(covered.get().getKey()).clear();
+        }
+    }
+
+    private static long number(Event event, String member) {
+        return ((Number) event.members().get(member)).longValue();
+    }
+
+    private static List<String> texts(Event event, String member) {
+        return ((List<?>) event.members().get(member))
+                .stream().map(String.class::cast).toList();
+    }
+
+    private void report(Event event, String code) {
+        CheckerFinding finding = finding(CheckerFinding.Kind.DEVIATION, event, code);
+        if (!findings.contains(finding)) {
+            findings.add(finding);
+        }
+    }
+
+    private static CheckerFinding finding(CheckerFinding.Kind kind, Event event, String code) {
+        String register =
+                event.task().map(task -> task.properties().get("registerName")).orElse(event.text("register"));
+        return new CheckerFinding(
+                kind,
+                event.caseName(),
+                event.leaf(),
+                event.number(),
+                event.text("element"),
+                code,
+                Map.of("register", register.matches("[\\w-]{1,40}") ? register : "?"));
+    }
+
+    @Override
+    public void save() {
+        if (state != null) {
+            state.save();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package org.chancery.features.registers.conformance;
+
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.conformance.ConformanceExtension;
+import org.chancery.engine.conformance.ModuleChecker;
+
+/** Connects registers to the conformance checker. */
+public final class RegisterConformance implements ConformanceExtension {
+
+    /** Each register task records exactly one of these. */
+    public static final Set<String> STEP_EVENTS =
+            Set.of("entry-read", "entry-written", "entry-held", "entry-released", "entry-refused");
+
+    @Override
+    public Set<String> nonFlowTransitions() {
+        return STEP_EVENTS;
+    }
+
+    @Override
+    public Optional<ModuleChecker> newChecker(ModuleChecker.Store store) {
+        return Optional.of(new RegisterChecker(store));
+    }
+}

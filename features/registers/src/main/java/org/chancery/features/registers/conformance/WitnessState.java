@@ -1,0 +1,123 @@
+package org.chancery.features.registers.conformance;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.chancery.engine.conformance.ModuleChecker;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.proof.SparseMerkleMap;
+
+/** What a witness knows about registers. Entries are in the store; the rest depends only on the open work. */
+final class WitnessState {
+
+    private static final int MAX_PAGES_IN_MEMORY = 4_000;
+
+    record Rules(
+            boolean open,
+            List<String> writers,
+            List<String> readers,
+            List<String> overrideHolds,
+            Map<String, String> invariants) {}
+
+    /** @param remaining the rows that it may still write */
+    record Load(String register, String proposer, boolean approved, long remaining) {}
+
+    /**
+     * A record that changed the map.
+     *
+     * @param time in epoch milliseconds
+     * @param root the root after it
+     */
+    record MapChange(long time, String root) {}
+
+    /**
+     * @param holders the holding case by slot
+     * @param changes by leaf: the last change that a recorded root covers, and all since
+     */
+    record Summary(
+            TreeMap<String, Rules> registers,
+            TreeMap<String, String> holders,
+            TreeMap<String, Load> loads,
+            TreeMap<Long, MapChange> changes) {}
+
+    private final ModuleChecker.Store store;
+    private final SparseMerkleMap map;
+    private final Summary summary;
+
+    WitnessState(ModuleChecker.Store store) {
+        this.store = store;
+        this.map = new SparseMerkleMap(new SparseMerkleMap.PageStore() {
+            @Override
+            public Optional<byte[]> get(String name) {
+                return store.get("page " + name);
+            }
+
+            @Override
+            public void put(String name, byte[] page) {
+                store.put("page " + name, page);
+            }
+        });
+        this.summary = store.get("summary")
+                .map(json -> JsonCodec.read(new String(json, StandardCharsets.UTF_8), Summary.class))
+                .orElseGet(() -> new Summary(
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new TreeMap<>(Map.of(-1L, new MapChange(0, SparseMerkleMap.EMPTY_ROOT.base64())))));
+    }
+
+    static String slot(String register, String key) {
+        return new Hash(Sha256.of(register + "\0" + key)).base64();
+    }
+
+    /** Accepts only the canonical spelling, since holds are kept by it. */
+    static boolean isSlot(String text) {
+        return text.matches("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
+    }
+
+    Summary summary() {
+        return summary;
+    }
+
+    /** Returns an empty string if the slot has no value. */
+    String get(String slot) {
+        return map.get(toHash(slot)).orElse("");
+    }
+
+    void put(String slot, String value) {
+        map.put(toHash(slot), value);
+    }
+
+    private static Hash toHash(String slot) {
+        return new Hash(Base64.getDecoder().decode(slot));
+    }
+
+    String root() {
+        return map.root().base64();
+    }
+
+    /** Returns the latest document of an entry of an open register. */
+    Optional<String> findDocument(String slot) {
+        return store.get("entry " + slot).map(json -> new String(json, StandardCharsets.UTF_8));
+    }
+
+    void putDocument(String slot, byte[] json) {
+        store.put("entry " + slot, json);
+    }
+
+    void limitMemory() {
+        if (map.pagesInMemory() > MAX_PAGES_IN_MEMORY) {
+            map.flush();
+        }
+    }
+
+    void save() {
+        map.flush();
+        store.put("summary", JsonCodec.write(summary).getBytes(StandardCharsets.UTF_8));
+    }
+}

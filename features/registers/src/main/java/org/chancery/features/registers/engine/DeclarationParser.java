@@ -1,0 +1,153 @@
+package org.chancery.features.registers.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.template.TemplateProperties;
+import org.chancery.features.registers.RegisterDeclaration;
+
+/** Parses and validates the file that declares a register. */
+final class DeclarationParser {
+
+    /** What an invariant calls the values of the version before; null for a new entry. */
+    static final String PREVIOUS = "previous";
+
+    /** Names that a step reads like fields. */
+    static final Set<String> BUILT_IN_FIELDS = Set.of("version", "validFrom");
+
+    private static final int MAX_LENGTH = 60_000;
+
+    /** The rules are published in the deployment's record. */
+    private static final int MAX_RULES_LENGTH = 4_000;
+
+    private static final int MAX_INDEXES = 5;
+    private static final Set<String> RULES = Set.of(
+            "key",
+            "visibility",
+            "custodian",
+            "indexes",
+            "fileHash",
+            "writers",
+            "readers",
+            "overrideHolds",
+            "invariants");
+
+    private DeclarationParser() {}
+
+    /** @throws EngineException.NotPermitted with the first error */
+    static RegisterDeclaration parse(String text) {
+        require(text.length() <= MAX_LENGTH, "declaration.too-large", "");
+        FormSchema form;
+        try {
+            form = FormSchema.parse(text);
+        } catch (FormSchema.MalformedException e) {
+            throw new EngineException.NotPermitted(e.code(), e.details());
+        }
+        JsonNode rules = JsonCodec.parse(text.getBytes(StandardCharsets.UTF_8)).path("register");
+        require(rules.toString().length() <= MAX_RULES_LENGTH, "declaration.too-large", "");
+        require(form.id().matches(TemplateProperties.CODE), "declaration.name", form.id());
+        rules.fieldNames().forEachRemaining(name -> require(RULES.contains(name), "declaration.rule", name));
+        String visibility = rules.path("visibility").asText("closed");
+        require(visibility.matches("open|closed"), "declaration.rule", "visibility");
+        RegisterDeclaration declaration = new RegisterDeclaration(
+                form.id(),
+                form.fields(),
+                rules.path("key").asText(),
+                visibility.equals("open"),
+                rules.path("custodian").asText(),
+                names(rules, "indexes"),
+                Optional.of(rules.path("fileHash"))
+                        .filter(name -> !name.isMissingNode())
+                        .map(JsonNode::asText),
+                names(rules, "writers"),
+                names(rules, "readers"),
+                names(rules, "overrideHolds"),
+                invariants(rules.path("invariants")));
+        validate(declaration);
+        return declaration;
+    }
+
+    private static SortedSet<String> names(JsonNode rules, String rule) {
+        JsonNode list = rules.path(rule);
+        require(
+                list.isMissingNode() || list.isArray() && list.valueStream().allMatch(JsonNode::isTextual),
+                "declaration.rule",
+                rule);
+        return Collections.unmodifiableSortedSet(
+                new TreeSet<>(list.valueStream().map(JsonNode::asText).toList()));
+    }
+
+    private static SortedMap<String, String> invariants(JsonNode object) {
+        require(object.isMissingNode() || object.isObject(), "declaration.rule", "invariants");
+        SortedMap<String, String> invariants = new TreeMap<>();
+        object.forEachEntry((name, condition) -> {
+            require(name.matches(TemplateProperties.CODE) && condition.isTextual(), "declaration.rule", "invariants");
+            invariants.put(name, condition.asText());
+        });
+        return Collections.unmodifiableSortedMap(invariants);
+    }
+
+    private static void validate(RegisterDeclaration declaration) {
+        require(declaration.custodian().matches(TemplateProperties.CODE), "declaration.custodian", "");
+        require(isPublicText(declaration, declaration.key()), "declaration.key", declaration.key());
+        declaration
+                .fileHash()
+                .ifPresent(name -> require(isPublicText(declaration, name), "declaration.rule", "fileHash"));
+        for (FormField field : declaration.fields()) {
+            require(
+                    !BUILT_IN_FIELDS.contains(field.key()) && !field.key().equals(PREVIOUS),
+                    "declaration.reserved",
+                    field.key());
+            require(
+                    !field.readOnly()
+                            && field.limits().hiddenIf().isEmpty()
+                            && field.limits().requiredIf().isEmpty(),
+                    "declaration.conditional",
+                    field.key());
+        }
+        for (String index : declaration.indexes()) {
+            boolean searchable = declaration
+                    .field(index)
+                    .filter(field -> !field.personal() && !index.equals(declaration.key()))
+                    .filter(field -> field.kind() != FormField.Kind.LIST && field.kind() != FormField.Kind.CHOICES)
+                    .isPresent();
+            require(searchable && declaration.indexes().size() <= MAX_INDEXES, "declaration.index", index);
+        }
+        declaration.invariants().values().stream()
+                .flatMap(condition ->
+                        new TreeSet<>(FeelExpression.parse(condition).requiredNames()).stream())
+                .filter(name -> !name.equals(PREVIOUS))
+                .forEach(name -> require(
+                        declaration
+                                .field(name)
+                                .filter(field -> !field.personal())
+                                .isPresent(),
+                        "declaration.invariant",
+                        name));
+    }
+
+    private static boolean isPublicText(RegisterDeclaration declaration, String name) {
+        return declaration
+                .field(name)
+                .filter(field -> field.kind() == FormField.Kind.TEXT && !field.personal())
+                .isPresent();
+    }
+
+    private static void require(boolean valid, String code, String name) {
+        if (!valid) {
+            throw new EngineException.NotPermitted(code, Map.of("name", name));
+        }
+    }
+}

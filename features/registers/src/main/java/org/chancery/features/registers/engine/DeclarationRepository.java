@@ -1,0 +1,81 @@
+package org.chancery.features.registers.engine;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.Actor;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.registers.RegisterDeclaration;
+
+/** Accesses the deployed declarations. */
+record DeclarationRepository(Connection connection) {
+
+    private static final int MAX_CACHED = 200;
+    private static final Map<String, RegisterDeclaration> PARSED = new ConcurrentHashMap<>();
+
+    /** @param processes those of the owning pack, the main one first */
+    record Declared(RegisterDeclaration declaration, List<String> processes, String file) {
+
+        String owner() {
+            return processes.getFirst();
+        }
+
+        Set<String> writers() {
+            Set<String> all = new TreeSet<>(processes);
+            all.addAll(declaration.writers());
+            return all;
+        }
+
+        boolean allows(String process, RegisterOperation operation) {
+            return writers().contains(process)
+                    || operation == RegisterOperation.FIND
+                            && (declaration.open() || declaration.readers().contains(process));
+        }
+
+        boolean isCustodian(Actor actor) {
+            return actor.hasAnyRole(Actor.Role.CLERK, Actor.Role.SUPERVISOR)
+                    && actor.groups().contains(declaration.custodian());
+        }
+    }
+
+    Optional<Declared> find(String name) {
+        return Jdbc.first(
+                connection, "select * from CH_REGISTER_DECLARATION where NAME_ = ?", DeclarationRepository::read, name);
+    }
+
+    List<Declared> findAll() {
+        return Jdbc.query(
+                connection, "select * from CH_REGISTER_DECLARATION order by NAME_", DeclarationRepository::read);
+    }
+
+    void save(Declared declared) {
+        delete(declared.declaration().name());
+        Jdbc.update(
+                connection,
+                "insert into CH_REGISTER_DECLARATION (NAME_, PROCESSES_, FILE_) values (?, ?, ?)",
+                declared.declaration().name(),
+                String.join(" ", declared.processes()),
+                declared.file());
+    }
+
+    void delete(String name) {
+        Jdbc.update(connection, "delete from CH_REGISTER_DECLARATION where NAME_ = ?", name);
+    }
+
+    private static Declared read(ResultSet row) throws SQLException {
+        if (PARSED.size() > MAX_CACHED) {
+            PARSED.clear();
+        }
+        String file = row.getString("FILE_");
+        return new Declared(
+                PARSED.computeIfAbsent(file, DeclarationParser::parse),
+                List.of(row.getString("PROCESSES_").split(" ")),
+                file);
+    }
+}

@@ -1,0 +1,308 @@
+package org.chancery.features.registers.engine;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.chancery.engine.Actor;
+import org.chancery.engine.DaemonThreads;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.value.CanonicalJson;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterLoadService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stages loads, and writes the approved ones on a thread of the leader, one record for each batch. */
+final class DefaultRegisterLoadService implements RegisterLoadService, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DefaultRegisterLoadService.class);
+
+    private static final Duration MAX_AGE = Duration.ofDays(30);
+    private static final int MAX_UNFINISHED = 10;
+    private static final int MAX_FILE_NAME = 200;
+
+    /** These keep a batch's record within the ledger's limits. */
+    private static final int MAX_PUBLIC_BYTES = 60_000;
+
+    private static final int MAX_STORED_LENGTH = 1_000_000;
+
+    private final ModuleContext context;
+    private Optional<Thread> writer = Optional.empty();
+    private volatile boolean closed;
+
+    DefaultRegisterLoadService(ModuleContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Report check(Actor actor, String register, boolean update, List<Row> rows) {
+        return context.transactions()
+                .run(connection -> check(connection, requireCustodian(connection, actor, register), update, rows));
+    }
+
+    private Report check(Connection connection, RegisterDeclaration register, boolean update, List<Row> rows) {
+        if (rows.size() > MAX_BATCH_ROWS || rows.stream().mapToLong(Row::size).sum() > MAX_BATCH_BYTES) {
+            throw rejection("load.too-many", MAX_BATCH_ROWS);
+        }
+        RowPlanner planner = planner(connection, register, update, "");
+        return rows.stream().map(row -> planner.plan(row).report()).reduce(Report.EMPTY, Report::plus);
+    }
+
+    private RowPlanner planner(Connection connection, RegisterDeclaration register, boolean update, String load) {
+        return new RowPlanner(
+                new EntryFactory(register, context.config(), load),
+                new EntryRepository(connection, register.name()),
+                update);
+    }
+
+    @Override
+    public String create(Actor actor, String register, String fileName, boolean update) {
+        return context.transactions().executeWithId(actor, (connection, id) -> {
+            requireCustodian(connection, actor, register);
+            LoadRepository loads = new LoadRepository(connection);
+            if (loads.findUnfinished().stream()
+                            .filter(load -> load.register().equals(register))
+                            .count()
+                    >= MAX_UNFINISHED) {
+                throw rejection("load.too-many-open", MAX_UNFINISHED);
+            }
+            String name = fileName.substring(0, Math.min(fileName.length(), MAX_FILE_NAME))
+                    .replaceAll("\\p{C}", "");
+            loads.insert(
+                    id,
+                    register,
+                    name,
+                    update,
+                    actor.personId(),
+                    context.clock().instant());
+        });
+    }
+
+    @Override
+    public void stage(Actor actor, String id, List<Row> rows) {
+        change(actor, id, (loads, load) -> {
+            requireOwnDraft(actor, load);
+            RegisterDeclaration register = requireCustodian(loads.connection(), actor, load.register());
+            Report expected = load.expected().plus(check(loads.connection(), register, load.update(), rows));
+            if (expected.invalid() > 0) {
+                throw new EngineException.NotPermitted(
+                        "load.invalid",
+                        Map.of("line", expected.problems().getFirst().line()));
+            }
+            if (expected.rows() > MAX_ROWS) {
+                throw rejection("load.too-many", MAX_ROWS);
+            }
+            if (!rows.isEmpty()) {
+                loads.append(load, rows, expected);
+            }
+        });
+    }
+
+    @Override
+    public void propose(Actor actor, String id) {
+        change(actor, id, (loads, load) -> {
+            requireOwnDraft(actor, load);
+            if (load.batches() == 0) {
+                throw new EngineException.NotPermitted("load.empty", Map.of());
+            }
+            loads.setState(id, State.PROPOSED);
+            record(
+                    loads,
+                    event("load-proposed", load)
+                            .with("register", load.register())
+                            .with("rows", load.expected().rows())
+                            .with("by", loads.pseudonym(id, actor.personId())));
+        });
+    }
+
+    @Override
+    public void approve(Actor actor, String id) {
+        change(actor, id, (loads, load) -> {
+            requireState(load.state() == State.PROPOSED);
+            if (load.proposer().equals(actor.personId())) {
+                throw new EngineException.NotPermitted("load.same-person", Map.of());
+            }
+            loads.setState(id, State.WRITING);
+            loads.setApprover(id, actor.personId());
+            record(loads, event("load-approved", load).with("by", loads.pseudonym(id, actor.personId())));
+            writeBatch(loads, load);
+        });
+    }
+
+    @Override
+    public void cancel(Actor actor, String id) {
+        change(actor, id, (loads, load) -> {
+            requireState(load.state() != State.DONE && load.state() != State.CANCELLED);
+            end(loads, load, State.CANCELLED);
+        });
+    }
+
+    @Override
+    public Load get(Actor actor, String id) {
+        return context.transactions()
+                .run(connection -> requireVisible(connection, actor, id, new LoadRepository(connection).find(id)));
+    }
+
+    @Override
+    public List<Load> list(Actor actor, String register) {
+        return context.transactions().run(connection -> {
+            requireCustodian(connection, actor, register);
+            return new LoadRepository(connection).findByRegister(register);
+        });
+    }
+
+    @Override
+    public List<Row> staged(Actor actor, String id, int batch) {
+        get(actor, id);
+        return context.transactions().run(connection -> new LoadRepository(connection).findBatch(id, batch));
+    }
+
+    /** Cancels expired loads, and starts writing the approved ones. A background task of the leader. */
+    synchronized void resume() {
+        List<Load> unfinished =
+                context.transactions().run(connection -> new LoadRepository(connection).findUnfinished());
+        Instant oldest = context.clock().instant().minus(MAX_AGE);
+        unfinished.stream()
+                .filter(load ->
+                        load.state() != State.WRITING && load.createdAt().isBefore(oldest))
+                .forEach(load -> changeIfStill(load, (loads, expired) -> end(loads, expired, State.CANCELLED)));
+        List<Load> approved = unfinished.stream()
+                .filter(load -> load.state() == State.WRITING)
+                .toList();
+        if (!closed && !approved.isEmpty() && writer.filter(Thread::isAlive).isEmpty()) {
+            writer = Optional.of(DaemonThreads.named("register-load").start(() -> approved.forEach(this::writeAll)));
+        }
+    }
+
+    private void writeAll(Load load) {
+        try {
+            boolean more = true;
+            while (more && !closed) {
+                more = changeIfStill(load, this::writeBatch);
+            }
+        } catch (EngineException e) {
+            LOG.info("The load {} will be resumed: {}", load.id(), e.toString());
+        }
+    }
+
+    private void writeBatch(LoadRepository loads, Load load) {
+        new EntryRepository(loads.connection(), load.register()).lockAll();
+        Optional<DeclarationRepository.Declared> register =
+                new DeclarationRepository(loads.connection()).find(load.register());
+        if (register.isEmpty()) {
+            end(loads, load, State.CANCELLED);
+            return;
+        }
+        RowPlanner planner = planner(loads.connection(), register.get().declaration(), load.update(), load.id());
+        int number = loads.findFirstBatch(load.id()).orElseThrow();
+        List<Row> rows = loads.findBatch(load.id(), number);
+        List<Map<String, Object>> published = new ArrayList<>();
+        Report written = load.written();
+        int publicBytes = 0;
+        int storedLength = 0;
+        int done = 0;
+        for (; done < rows.size(); done++) {
+            RowPlanner.Plan plan = planner.plan(rows.get(done));
+            if (plan.next().isPresent()) {
+                EntryVersion entry = plan.next().get();
+                Map<String, Object> item = entry.toPublic();
+                publicBytes += CanonicalJson.write(item).length + 1;
+                storedLength +=
+                        entry.documentText().length() + entry.ciphertexts().length();
+                if (publicBytes > MAX_PUBLIC_BYTES || storedLength > MAX_STORED_LENGTH) {
+                    break;
+                }
+                planner.entries().insert(register.get().declaration(), plan.latest(), entry);
+                published.add(item);
+            }
+            written = written.plus(plan.report());
+        }
+        loads.setWritten(load.id(), written);
+        loads.deleteBatch(load.id(), number);
+        record(
+                loads,
+                event("entries-loaded", load).with("register", load.register()).with("entries", published));
+        if (done < rows.size()) {
+            loads.insertBatch(load.id(), number, rows.subList(done, rows.size()));
+        } else if (number == load.batches() - 1) {
+            end(loads, load, State.DONE);
+        }
+    }
+
+    private void end(LoadRepository loads, Load load, State state) {
+        loads.deleteBatches(load.id());
+        loads.setState(load.id(), state);
+        record(loads, event("load-ended", load).with("state", state.name()));
+    }
+
+    private void change(Actor actor, String id, BiConsumer<LoadRepository, Load> change) {
+        context.transactions().executeWithRetry(actor, connection -> {
+            LoadRepository loads = new LoadRepository(connection);
+            change.accept(loads, requireVisible(connection, actor, id, loads.lock(id)));
+        });
+    }
+
+    /** Changes a load in the node's own name; false if its state is no longer the given one. */
+    private boolean changeIfStill(Load seen, BiConsumer<LoadRepository, Load> change) {
+        return context.transactions().runWithRetry(connection -> {
+            LoadRepository loads = new LoadRepository(connection);
+            Optional<Load> load = loads.lock(seen.id()).filter(current -> current.state() == seen.state());
+            load.ifPresent(current -> change.accept(loads, current));
+            return load.isPresent();
+        });
+    }
+
+    private static Load requireVisible(Connection connection, Actor actor, String id, Optional<Load> load) {
+        return load.filter(
+                        found -> findKeptBy(connection, actor, found.register()).isPresent())
+                .orElseThrow(() -> new EngineException.NotFound("load", id));
+    }
+
+    private static RegisterDeclaration requireCustodian(Connection connection, Actor actor, String register) {
+        return findKeptBy(connection, actor, register)
+                .orElseThrow(() -> new EngineException.NotFound("register", register));
+    }
+
+    private static Optional<RegisterDeclaration> findKeptBy(Connection connection, Actor custodian, String register) {
+        return new DeclarationRepository(connection)
+                .find(register)
+                .filter(declared -> declared.isCustodian(custodian))
+                .map(DeclarationRepository.Declared::declaration);
+    }
+
+    private static void requireOwnDraft(Actor actor, Load load) {
+        requireState(load.state() == State.STAGING && load.proposer().equals(actor.personId()));
+    }
+
+    private static void requireState(boolean allowed) {
+        if (!allowed) {
+            throw new EngineException.NotPermitted("load.state", Map.of());
+        }
+    }
+
+    private static EngineException rejection(String code, int max) {
+        return new EngineException.NotPermitted(code, Map.of("max", max));
+    }
+
+    private BusinessTransition event(String type, Load load) {
+        return new BusinessTransition(type, context.clock().instant()).with("load", load.id());
+    }
+
+    private static void record(LoadRepository loads, BusinessTransition event) {
+        CaseEventRecorder.annotate(loads.connection(), event);
+    }
+
+    /** Stops after the current batch. The thread is not interrupted, because that would close H2's file. */
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,224 @@
+package org.chancery.features.registers.engine;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.value.CanonicalJson;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterService;
+import org.chancery.features.registers.engine.DeclarationRepository.Declared;
+
+/** Answers from this node's database, and proves from its state map. */
+record DefaultRegisterService(ModuleContext context, StateMap map) implements RegisterService {
+
+    private static final String EXTRACT_HEADER = "chancery extract v1\n";
+
+    /** Longer than the interval of the leader's background tasks, which record the roots. */
+    private static final Duration ROOT_TIMEOUT = Duration.ofSeconds(12);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    @Override
+    public List<Register> list(Actor actor) {
+        return context.transactions()
+                .run(connection -> new DeclarationRepository(connection)
+                        .findAll().stream()
+                                .filter(declared -> mayRead(declared, actor))
+                                .map(declared -> toRegister(connection, declared, actor))
+                                .toList());
+    }
+
+    @Override
+    public Register get(Actor actor, String register) {
+        return read(actor, register, (declared, entries) -> toRegister(entries.connection(), declared, actor));
+    }
+
+    private static Register toRegister(Connection connection, Declared declared, Actor actor) {
+        List<String> definition = Jdbc.strings(
+                connection,
+                "select ID_ from ACT_RE_PROCDEF where KEY_ = ? order by VERSION_ desc limit 1",
+                declared.owner());
+        return new Register(declared.declaration(), definition.getFirst(), declared.isCustodian(actor));
+    }
+
+    @Override
+    public Page search(Actor actor, String register, String field, String prefix, String after) {
+        return read(actor, register, (declared, entries) -> {
+            RegisterDeclaration declaration = declared.declaration();
+            if (!field.equals(declaration.key()) && !declaration.indexes().contains(field)) {
+                throw new EngineException.InvalidInput("field", "register.not-indexed", Map.of());
+            }
+            List<EntryRepository.Match> matches = field.equals(declaration.key())
+                    ? entries.searchKeys(prefix.strip(), after, PAGE_SIZE + 1)
+                    : entries.searchIndex(field, prefix.strip(), after, PAGE_SIZE + 1);
+            return new Page(
+                    matches.stream()
+                            .limit(PAGE_SIZE)
+                            .map(match -> toEntry(match.entry(), declared, actor))
+                            .toList(),
+                    matches.size() > PAGE_SIZE
+                            ? Optional.of(matches.get(PAGE_SIZE - 1).position())
+                            : Optional.empty());
+        });
+    }
+
+    @Override
+    public Optional<Entry> find(
+            Actor actor, String register, String key, Optional<LocalDate> validOn, Optional<Instant> recordedBy) {
+        LocalDate day = validOn.orElseGet(() ->
+                LocalDate.ofInstant(context.clock().instant(), context.config().zone()));
+        return read(
+                actor,
+                register,
+                (declared, entries) ->
+                        entries.find(key.strip(), day, recordedBy).map(entry -> toEntry(entry, declared, actor)));
+    }
+
+    @Override
+    public List<Entry> history(Actor actor, String register, String key, int before) {
+        return read(
+                actor,
+                register,
+                (declared, entries) -> entries.history(key.strip(), before, PAGE_SIZE).stream()
+                        .map(entry -> toEntry(entry, declared, actor))
+                        .toList());
+    }
+
+    @Override
+    public boolean isHeld(Actor actor, String register, String key) {
+        return read(
+                actor,
+                register,
+                (declared, entries) -> entries.findHolder(key.strip()).isPresent());
+    }
+
+    @Override
+    public String extract(Actor actor, String register, String key) {
+        String stripped = key.strip();
+        Optional<EntryVersion> latest = read(actor, register, (declared, entries) -> entries.findLatest(stripped));
+        int known = latest.map(EntryVersion::version).orElse(0);
+        StateMap.Proof proof = awaitProof(register, stripped, value -> versionOf(value) >= known);
+        int proven = versionOf(proof.value());
+        Optional<EntryVersion> entry = proven == known
+                ? latest
+                : read(
+                        actor,
+                        register,
+                        (declared, entries) -> entries.history(stripped, proven + 1, 1).stream()
+                                .findFirst());
+        if (!entry.map(EntryVersion::mapValue).equals(proof.value())) {
+            throw new EngineException.NotCurrent(null); // the database is behind the ledger, or was altered
+        }
+        return toFile(register, stripped, entry.map(EntryVersion::documentText), proof);
+    }
+
+    private static int versionOf(Optional<String> mapValue) {
+        return mapValue.map(value -> Integer.parseInt(value.split(" ")[0])).orElse(0);
+    }
+
+    @Override
+    public String statusExtract(Actor actor, String caseNumber) {
+        String status =
+                context.cases().view(actor, caseNumber).summary().status().name();
+        String pseudonym = context.transactions()
+                .run(connection -> new CaseRepository(connection)
+                        .findByNumber(caseNumber)
+                        .flatMap(found -> new CaseLeafRepository(connection).pseudonym(found.rootId()))
+                        .orElseThrow());
+        StateMap.Proof proof = awaitProof(
+                StateMap.STATUSES,
+                pseudonym,
+                value -> value.orElse("OPEN ").startsWith(status + " ")); // a new case has no status event
+        return toFile(StateMap.STATUSES, pseudonym, Optional.empty(), proof);
+    }
+
+    private StateMap.Proof awaitProof(String register, String key, Predicate<Optional<String>> isCurrent) {
+        long deadline = System.nanoTime() + ROOT_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
+            Optional<StateMap.Proof> proof =
+                    map.prove(EntryVersion.slot(register, key)).filter(found -> isCurrent.test(found.value()));
+            if (proof.isPresent()) {
+                return proof.get();
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        throw new EngineException.NotCurrent(null);
+    }
+
+    private String toFile(String register, String key, Optional<String> document, StateMap.Proof proof) {
+        Map<String, Object> claim = new TreeMap<>(Map.of("register", register, "key", key, "proof", proof.proof()));
+        document.ifPresent(text -> claim.put("entry", text));
+        return EXTRACT_HEADER
+                + new String(CanonicalJson.write(claim), StandardCharsets.UTF_8) + "\n"
+                + context.ledger().receipt(proof.rootLeaf()).text();
+    }
+
+    private <T> T read(Actor actor, String register, BiFunction<Declared, EntryRepository, T> query) {
+        return context.transactions().run(connection -> {
+            Declared declared = new DeclarationRepository(connection)
+                    .find(register)
+                    .filter(found -> mayRead(found, actor))
+                    .orElseThrow(() -> new EngineException.NotFound("register", register));
+            return query.apply(declared, new EntryRepository(connection, register));
+        });
+    }
+
+    private static boolean mayRead(Declared declared, Actor actor) {
+        return declared.declaration().open() || isInsider(declared, actor);
+    }
+
+    private static boolean isInsider(Declared declared, Actor actor) {
+        return declared.isCustodian(actor) || actor.hasRole(Actor.Role.AUDITOR);
+    }
+
+    private static Entry toEntry(EntryVersion entry, Declared declared, Actor actor) {
+        Map<String, Object> values = new TreeMap<>(entry.values());
+        Set<String> withheld = new TreeSet<>();
+        Set<String> erased = new TreeSet<>();
+        entry.personal().forEach((field, encrypted) -> {
+            if (!declared.isCustodian(actor)) {
+                withheld.add(field);
+                return;
+            }
+            try {
+                values.put(
+                        field,
+                        PersonalValue.Store.current()
+                                .orElseThrow()
+                                .decrypt(encrypted)
+                                .value());
+            } catch (EngineException.NotPermitted noKey) {
+                erased.add(field);
+            }
+        });
+        return new Entry(
+                entry.key(),
+                entry.version(),
+                entry.validFrom(),
+                entry.closed(),
+                entry.change(),
+                entry.recordedAt(),
+                Optional.of(entry.source()).filter(any -> isInsider(declared, actor)),
+                values,
+                withheld,
+                erased);
+    }
+}

@@ -1,0 +1,191 @@
+package org.chancery.features.registers.engine;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.InvalidInput.Problem;
+import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterService.Change;
+
+/**
+ * Builds the next version of an entry, and checks it against the declaration. Used within one engine command.
+ *
+ * @param source the case number or the id of the load
+ */
+record EntryFactory(
+        RegisterDeclaration declaration, FormInputValidator fields, ZoneId zone, Instant now, String source) {
+
+    private static final int MAX_DOCUMENT_BYTES = 16_000;
+    private static final int MAX_CIPHERTEXTS_LENGTH = 60_000;
+    private static final int SALT_BYTES = 16;
+
+    EntryFactory(RegisterDeclaration declaration, EngineConfig config, String source) {
+        this(
+                declaration,
+                new FormInputValidator(config.checks()),
+                config.zone(),
+                config.clock().instant().truncatedTo(ChronoUnit.MILLIS),
+                source);
+    }
+
+    LocalDate today() {
+        return LocalDate.ofInstant(now, zone);
+    }
+
+    /**
+     * @param changes new values by field; null empties a field, and a personal one needs a {@link PersonalValue}. Other
+     *     fields keep their values, unless the entry is new or closed.
+     * @param validFrom by default today; a correction keeps the day of the version that it replaces
+     * @throws InvalidInput with every problem
+     */
+    EntryVersion next(
+            String key,
+            Optional<EntryVersion> latest,
+            Change change,
+            Map<String, Object> changes,
+            Optional<LocalDate> validFrom) {
+        Optional<EntryVersion> active = latest.filter(entry -> !entry.closed());
+        Map<String, Object> values =
+                new TreeMap<>(active.map(EntryVersion::values).orElse(Map.of()));
+        Map<String, PersonalValue.Encrypted> personal =
+                new TreeMap<>(active.map(EntryVersion::personal).orElse(Map.of()));
+        List<Problem> problems = new ArrayList<>();
+        checkKey(key, problems);
+        values.put(declaration.key(), key);
+        for (FormField field : declaration.fields()) {
+            if (!field.key().equals(declaration.key()) && (active.isEmpty() || changes.containsKey(field.key()))) {
+                set(field, changes.get(field.key()), values, personal, problems);
+            }
+        }
+        changes.keySet().stream()
+                .filter(name -> declaration.field(name).isEmpty())
+                .forEach(name -> problems.add(new Problem(name, "field.unknown", Map.of())));
+        LocalDate day = change == Change.CORRECT ? latest.orElseThrow().validFrom() : validFrom.orElseGet(this::today);
+        latest.map(EntryVersion::validFrom)
+                .filter(day::isBefore)
+                .ifPresent(first ->
+                        problems.add(new Problem("validFrom", "register.earlier", Map.of("day", first.toString()))));
+        if (problems.isEmpty() && change != Change.CLOSE) {
+            checkInvariants(values, active.map(EntryVersion::values), problems);
+        }
+        EntryVersion entry = new EntryVersion(
+                declaration.name(),
+                key,
+                latest.map(EntryVersion::version).orElse(0) + 1,
+                change,
+                day,
+                values,
+                personal,
+                declaration.open() ? "" : Base64.getEncoder().encodeToString(AesGcm.randomBytes(SALT_BYTES)),
+                now,
+                source);
+        if (entry.documentText().getBytes(StandardCharsets.UTF_8).length > MAX_DOCUMENT_BYTES
+                || entry.ciphertexts().length() > MAX_CIPHERTEXTS_LENGTH) {
+            problems.add(new Problem("", "register.too-large", Map.of()));
+        }
+        if (!problems.isEmpty()) {
+            throw new InvalidInput(problems);
+        }
+        return entry;
+    }
+
+    /** Returns the problems that an existing version would have if it were written again without changes. */
+    List<Problem> recheck(EntryVersion entry) {
+        List<Problem> problems = new ArrayList<>();
+        for (FormField field : declaration.fields()) {
+            if (!field.personal()) {
+                validate(field, entry.values().get(field.key()), problems);
+            } else if (!entry.personal().containsKey(field.key())) {
+                validate(field, null, problems);
+            }
+        }
+        checkInvariants(entry.values(), Optional.of(entry.values()), problems);
+        return problems;
+    }
+
+    /** A key must already be in the form that its field's check would give it, so that one thing has one slot. */
+    void checkKey(String key, List<Problem> problems) {
+        int before = problems.size();
+        Object stored = validate(declaration.field(declaration.key()).orElseThrow(), key, problems);
+        if (problems.size() == before
+                && (!key.equals(stored)
+                        || !key.matches("\\P{C}+")
+                        || key.length() > RegisterDeclaration.MAX_KEY_LENGTH)) {
+            problems.add(
+                    new Problem(declaration.key(), "register.key", Map.of("max", RegisterDeclaration.MAX_KEY_LENGTH)));
+        }
+    }
+
+    private void set(
+            FormField field,
+            Object given,
+            Map<String, Object> values,
+            Map<String, PersonalValue.Encrypted> personal,
+            List<Problem> problems) {
+        if (given != null && field.personal() != given instanceof PersonalValue) {
+            problems.add(new Problem(field.key(), "register.privacy", Map.of()));
+            return;
+        }
+        Object value = validate(field, given instanceof PersonalValue secret ? secret.value() : given, problems);
+        if (value == null) {
+            values.remove(field.key());
+            personal.remove(field.key());
+        } else if (given instanceof PersonalValue secret) {
+            PersonalValue typed = new PersonalValue(value, secret.subjects(), secret.modelTexts());
+            personal.put(
+                    field.key(), PersonalValue.Store.current().orElseThrow().encrypt(typed));
+        } else {
+            values.put(field.key(), CaseValues.normalize(value));
+        }
+    }
+
+    private Object validate(FormField field, Object value, List<Problem> problems) {
+        try {
+            Object typed = fields.validateValue(field, CaseValueCodec.toPlain(value));
+            return typed == null && !field.personal() ? field.emptyValue() : typed;
+        } catch (InvalidInput invalid) {
+            problems.addAll(invalid.problems());
+            return null;
+        }
+    }
+
+    /** Evaluates in UTC, because witnesses must reach the same answer outside any case. */
+    private void checkInvariants(
+            Map<String, Object> values, Optional<Map<String, Object>> previous, List<Problem> problems) {
+        Map<String, Object> scope = new HashMap<>(values);
+        scope.put(DeclarationParser.PREVIOUS, previous.orElse(null));
+        declaration.invariants().forEach((name, condition) -> {
+            if (!holds(condition, scope)) {
+                problems.add(new Problem("", "register.invariant", Map.of("name", name)));
+            }
+        });
+    }
+
+    private static boolean holds(String condition, Map<String, Object> scope) {
+        try {
+            return Boolean.TRUE.equals(FeelExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
+        } catch (EngineException.NotPermitted unusableValues) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package org.chancery.features.registers.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.value.CanonicalJson;
+import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.features.registers.RegisterService.Change;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.Sha256;
+
+/**
+ * A stored version of an entry. {@code docs/reference/extracts.md} specifies its document, slot and map value.
+ *
+ * @param values the fields that are not personal and not empty, including the key
+ * @param salt hides the document of a closed register behind its hash; empty in an open one
+ * @param source the case number or the id of the load
+ */
+record EntryVersion(
+        String register,
+        String key,
+        int version,
+        Change change,
+        LocalDate validFrom,
+        Map<String, Object> values,
+        Map<String, PersonalValue.Encrypted> personal,
+        String salt,
+        Instant recordedAt,
+        String source) {
+
+    static Hash slot(String register, String key) {
+        return new Hash(Sha256.of(register + "\0" + key));
+    }
+
+    boolean closed() {
+        return change == Change.CLOSE;
+    }
+
+    Map<String, Object> document() {
+        Map<String, String> commitments = new TreeMap<>();
+        personal.forEach((field, value) -> commitments.put(field, value.commitment()));
+        return Map.of(
+                "register", register,
+                "key", key,
+                "version", version,
+                "change", change.name(),
+                "validFrom", validFrom.toString(),
+                "values", CaseValueCodec.encode(values),
+                "personal", commitments,
+                "salt", salt);
+    }
+
+    String documentText() {
+        return new String(CanonicalJson.write(document()), StandardCharsets.UTF_8);
+    }
+
+    String mapValue() {
+        return version + (closed() ? " closed " : " active ") + Sha256.base64Url(documentText());
+    }
+
+    /** Returns what a record publishes about it. */
+    Map<String, Object> toPublic() {
+        String slot = slot(register, key).base64();
+        return salt.isEmpty()
+                ? Map.of("slot", slot, "value", mapValue(), "entry", document())
+                : Map.of("slot", slot, "value", mapValue());
+    }
+
+    String ciphertexts() {
+        Map<String, String> encoded = new TreeMap<>();
+        personal.forEach(
+                (field, value) -> encoded.put(field, Base64.getEncoder().encodeToString(value.ciphertext())));
+        return JsonCodec.write(encoded);
+    }
+
+    /** Reverses {@link #documentText} and {@link #ciphertexts}. */
+    @SuppressWarnings("unchecked")
+    static EntryVersion parse(String documentText, String ciphertexts, Instant recordedAt, String source) {
+        JsonNode document = JsonCodec.parse(documentText);
+        Map<String, PersonalValue.Encrypted> personal = new TreeMap<>();
+        JsonCodec.parse(ciphertexts)
+                .forEachEntry((field, ciphertext) -> personal.put(
+                        field,
+                        new PersonalValue.Encrypted(
+                                Base64.getDecoder().decode(ciphertext.asText()),
+                                document.path("personal").path(field).asText())));
+        return new EntryVersion(
+                document.path("register").asText(),
+                document.path("key").asText(),
+                document.path("version").asInt(),
+                Change.valueOf(document.path("change").asText()),
+                LocalDate.parse(document.path("validFrom").asText()),
+                (Map<String, Object>) CaseValueCodec.decode(document.path("values")),
+                personal,
+                document.path("salt").asText(),
+                recordedAt,
+                source);
+    }
+}

@@ -1,0 +1,250 @@
+package org.chancery.features.registers.engine;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.model.DeploymentExtension.Pack;
+import org.chancery.engine.model.DeploymentExtension.Task;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.engine.DeclarationRepository.Declared;
+import org.operaton.bpm.engine.impl.util.ClockUtil;
+
+/**
+ * Checks a pack's declarations and register tasks, and stores the declarations. A changed declaration is refused if it
+ * would lose data, or if an existing entry would not meet it.
+ */
+final class RegisterDeployer {
+
+    /** The most entries that one deployment rechecks or indexes. */
+    static final int MAX_MIGRATED = 10_000;
+
+    private final Connection connection;
+    private final Pack pack;
+    private final DeclarationRepository deployed;
+    private final Map<String, Declared> declared = new LinkedHashMap<>();
+    private final List<Finding> findings = new ArrayList<>();
+
+    RegisterDeployer(Connection connection, Pack pack) {
+        this.connection = connection;
+        this.pack = pack;
+        this.deployed = new DeclarationRepository(connection);
+        pack.files().filterBySuffix(RegisterDeclaration.SUFFIX).forEach((file, text) -> {
+            try {
+                RegisterDeclaration declaration = DeclarationParser.parse(text);
+                if (!file.equals(declaration.name() + RegisterDeclaration.SUFFIX)) {
+                    findings.add(new Finding(file, "", "declaration.name", Map.of("name", declaration.name())));
+                } else if (pack.processes().isEmpty()) {
+                    report(declaration.name(), "declaration.no-process", "");
+                } else {
+                    declared.put(declaration.name(), new Declared(declaration, pack.processes(), text));
+                }
+            } catch (EngineException.NotPermitted invalid) {
+                findings.add(new Finding(file, "", invalid.code(), invalid.details()));
+            }
+        });
+    }
+
+    List<Finding> check() {
+        if (!findings.isEmpty()) {
+            return findings; // anything else would be a follow-up error
+        }
+        declared.forEach((name, next) -> {
+            next.declaration().fields().stream()
+                    .flatMap(field -> field.check().stream())
+                    .filter(check -> !pack.fieldChecks().containsKey(check))
+                    .forEach(check -> findings.add(new Finding(
+                            name + RegisterDeclaration.SUFFIX, "", "form.unknown-check", Map.of("check", check))));
+            deployed.find(name).ifPresent(current -> checkMigration(current, next));
+        });
+        removed().stream()
+                .filter(name -> !latestEntries(name, 1).isEmpty())
+                .forEach(name -> report(name, "migration.register-removed", name));
+        for (Task task : pack.tasks()) {
+            if (task.template() instanceof RegisterTask step) {
+                checkTask(task, step);
+            }
+        }
+        return findings;
+    }
+
+    /** Returns the registers that the pack owns, but no longer declares. */
+    private List<String> removed() {
+        return deployed.findAll().stream()
+                .filter(current -> pack.processes().contains(current.owner()))
+                .map(current -> current.declaration().name())
+                .filter(name -> !declared.containsKey(name))
+                .toList();
+    }
+
+    private void checkTask(Task task, RegisterTask step) {
+        BiConsumer<String, String> report = (code, name) -> findings.add(
+                new Finding(task.file(), task.element(), code, Map.of("register", step.register(), "name", name)));
+        Optional<Declared> register = Optional.ofNullable(declared.get(step.register()))
+                .or(() ->
+                        deployed.find(step.register()).filter(any -> !removed().contains(step.register())));
+        if (register.isEmpty()) {
+            report.accept("entry-task.unknown-register", "");
+            return;
+        }
+        RegisterDeclaration declaration = register.get().declaration();
+        if (!register.get().allows(task.process(), step.operation())) {
+            report.accept("entry-task.no-right", task.process());
+        }
+        if (task.sharded() && step.locks()) {
+            report.accept("entry-task.sharded", "");
+        }
+        boolean reads = step.operation() == RegisterOperation.FIND;
+        step.fields(step.values())
+                .filter(name -> !reads || !DeclarationParser.BUILT_IN_FIELDS.contains(name))
+                .filter(name -> declaration.field(name).map(FormField::personal).orElse(true)
+                        || !reads && name.equals(declaration.key()))
+                .forEach(name -> report.accept("entry-task.field", name));
+        step.fields(step.personalValues())
+                .filter(name ->
+                        declaration.field(name).filter(FormField::personal).isEmpty())
+                .forEach(name -> report.accept("entry-task.personal-field", name));
+        declaration.fields().stream()
+                .filter(field -> step.operation() == RegisterOperation.CREATE
+                        && field.limits().required())
+                .map(FormField::key)
+                .filter(name -> !name.equals(declaration.key())
+                        && !step.values().containsKey(name)
+                        && !step.personalValues().containsKey(name))
+                .forEach(name -> report.accept("entry-task.required", name));
+    }
+
+    private void checkMigration(Declared current, Declared next) {
+        RegisterDeclaration before = current.declaration();
+        RegisterDeclaration after = next.declaration();
+        String name = before.name();
+        if (!pack.processes().contains(current.owner())) {
+            report(name, "declaration.owned", current.owner());
+            return;
+        }
+        if (current.file().equals(next.file()) || latestEntries(name, 1).isEmpty()) {
+            return;
+        }
+        int earlierFindings = findings.size();
+        if (!before.key().equals(after.key()) || before.open() != after.open()) {
+            report(name, "migration.fixed", before.open() == after.open() ? "key" : "visibility");
+        }
+        before.fields().stream()
+                .filter(field -> !isKept(field, after.fields()))
+                .forEach(field -> report(name, "migration.field", field.key()));
+        boolean stricter =
+                !before.invariants().entrySet().containsAll(after.invariants().entrySet())
+                        || after.fields().stream().anyMatch(field -> mayReject(before.field(field.key()), field));
+        if (findings.size() == earlierFindings && (stricter || !before.indexes().equals(after.indexes()))) {
+            recheckEntries(after);
+        }
+    }
+
+    private static boolean isKept(FormField field, List<FormField> after) {
+        return after.stream()
+                .anyMatch(same -> same.key().equals(field.key())
+                        && same.kind() == field.kind()
+                        && same.personal() == field.personal()
+                        && field.items().stream().allMatch(item -> isKept(item, same.items())));
+    }
+
+    /** Returns whether a field may reject a value that was valid so far. */
+    private static boolean mayReject(Optional<FormField> before, FormField after) {
+        return before.map(old -> !old.limits().equals(after.limits())
+                        || !old.check().equals(after.check())
+                        || !old.items().equals(after.items())
+                        || !after.options().isEmpty()
+                                && (old.options().isEmpty() || !after.options().containsAll(old.options())))
+                .orElse(after.limits().required());
+    }
+
+    private void recheckEntries(RegisterDeclaration declaration) {
+        List<EntryVersion> entries = latestEntries(declaration.name(), MAX_MIGRATED + 1);
+        if (entries.size() > MAX_MIGRATED) {
+            report(declaration.name(), "migration.too-many", String.valueOf(MAX_MIGRATED));
+            return;
+        }
+        EntryFactory factory =
+                new EntryFactory(declaration, new FormInputValidator(pack.fieldChecks()), ZoneOffset.UTC, now(), "");
+        // Analysts may not read a closed register, so the finding names the rule and not the entry.
+        entries.stream()
+                .filter(entry -> !entry.closed())
+                .flatMap(entry -> factory.recheck(entry).stream())
+                .map(problem ->
+                        problem.details().getOrDefault("name", problem.field()).toString())
+                .distinct()
+                .forEach(rule -> report(declaration.name(), "migration.entries", rule));
+    }
+
+    private List<EntryVersion> latestEntries(String register, int limit) {
+        return new EntryRepository(connection, register)
+                .searchKeys("", "", limit).stream()
+                        .map(EntryRepository.Match::entry)
+                        .toList();
+    }
+
+    private void report(String register, String code, String name) {
+        findings.add(new Finding(register + RegisterDeclaration.SUFFIX, "", code, Map.of("name", name)));
+    }
+
+    /** Stores the changed declarations. Checks them again under the locks, since a case may have written meanwhile. */
+    void deploy() {
+        List<String> removed = removed();
+        List<Declared> changed = declared.values().stream()
+                .filter(next -> deployed.find(next.declaration().name())
+                        .filter(current -> current.file().equals(next.file())
+                                && current.processes().equals(next.processes()))
+                        .isEmpty())
+                .toList();
+        removed.forEach(name -> new EntryRepository(connection, name).lockAll());
+        changed.forEach(
+                next -> new EntryRepository(connection, next.declaration().name()).lockAll());
+        if (!check().isEmpty()) {
+            throw new EngineException.ModelRefused(findings);
+        }
+        removed.forEach(deployed::delete);
+        changed.forEach(this::store);
+    }
+
+    private void store(Declared next) {
+        RegisterDeclaration declaration = next.declaration();
+        EntryRepository entries = new EntryRepository(connection, declaration.name());
+        entries.createLocks();
+        Set<String> indexed = deployed.find(declaration.name())
+                .map(current -> current.declaration().indexes())
+                .orElse(Set.of());
+        indexed.stream().filter(field -> !declaration.indexes().contains(field)).forEach(entries::dropIndex);
+        declaration.indexes().stream()
+                .filter(field -> !indexed.contains(field))
+                .forEach(field ->
+                        latestEntries(declaration.name(), MAX_MIGRATED).forEach(entry -> entries.index(field, entry)));
+        deployed.save(next);
+        CaseEventRecorder.annotate(
+                connection,
+                new BusinessTransition("register-declared", now())
+                        .with("register", declaration.name())
+                        .with("file", ModelFiles.hash(next.file()))
+                        .with("open", declaration.open())
+                        .with("writers", next.writers())
+                        .with("readers", declaration.readers())
+                        .with("overrideHolds", declaration.overrideHolds())
+                        .with("invariants", declaration.invariants()));
+    }
+
+    private static Instant now() {
+        return ClockUtil.getCurrentTime().toInstant();
+    }
+}

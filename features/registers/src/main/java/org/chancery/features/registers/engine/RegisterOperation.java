@@ -1,0 +1,19 @@
+package org.chancery.features.registers.engine;
+
+import java.util.Locale;
+
+/** What a task does with an entry. */
+enum RegisterOperation {
+    FIND,
+    CREATE,
+    UPDATE,
+    CORRECT,
+    CLOSE,
+    HOLD,
+    RELEASE;
+
+    /** Returns the name of its task template, such as {@code findEntry}. */
+    String template() {
+        return name().toLowerCase(Locale.ROOT) + "Entry";
+    }
+}

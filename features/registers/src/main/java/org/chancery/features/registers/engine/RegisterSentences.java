@@ -1,0 +1,117 @@
+package org.chancery.features.registers.engine;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineServices;
+import org.chancery.engine.scenario.ScenarioActors;
+import org.chancery.engine.scenario.ScenarioAssertion;
+import org.chancery.engine.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.scenario.ScenarioScript.Line;
+import org.chancery.engine.scenario.ScenarioValueCodec;
+import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterLoadService;
+import org.chancery.features.registers.RegisterService;
+import org.chancery.features.registers.RegisterService.Entry;
+
+/** The scenario sentences that fill and check registers. The first argument of each is the register, then the key. */
+final class RegisterSentences {
+
+    private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
+
+    static final List<Sentence> ALL = List.of(
+            sentence("register <register> contains <key>", "登记簿 <登记簿> 已有 <键>", true, RegisterSentences::load),
+            sentence(
+                    "in <register>, <key> has <field> = <text>",
+                    "登记簿 <登记簿> 中 <键> 的 <字段> 是 <文字>",
+                    false,
+                    (line, services) -> assertValue(line, services, Optional.empty(), 2)),
+            sentence(
+                    "in <register>, <key> on <day> had <field> = <text>",
+                    "登记簿 <登记簿> 中 <键> 在 <日期> 的 <字段> 是 <文字>",
+                    false,
+                    (line, services) -> assertValue(
+                            line, services, Optional.of(RegisterStepExecutor.parseDay("", line.argument(2))), 3)),
+            sentence("in <register>, <key> is absent", "登记簿 <登记簿> 中没有 <键>", false, assertState("absent")),
+            sentence("in <register>, <key> is closed", "登记簿 <登记簿> 中 <键> 已注销", false, assertState("closed")),
+            sentence("in <register>, <key> is held", "登记簿 <登记簿> 中 <键> 被占用", false, assertHeld(true)),
+            sentence("in <register>, <key> is not held", "登记簿 <登记簿> 中 <键> 未被占用", false, assertHeld(false)));
+
+    private RegisterSentences() {}
+
+    private static Sentence sentence(
+            String english, String chinese, boolean isAction, BiConsumer<Line, EngineServices> step) {
+        return new Sentence(
+                new SentenceWording(english, chinese),
+                isAction,
+                (line, run) -> step.accept(line, run.driver().environment()));
+    }
+
+    private static void load(Line line, EngineServices services) {
+        RegisterDeclaration register = declaration(line, services);
+        Map<String, String> cells = new HashMap<>();
+        ScenarioValueCodec.toVariables(line.values())
+                .forEach((field, value) -> cells.put(
+                        field, line.values().get(field) instanceof String text ? text : CaseValues.toText(value)));
+        cells.put(register.key(), line.argument(1));
+        List<RegisterLoadService.Row> rows = List.of(new RegisterLoadService.Row(1, cells));
+        Actor proposer = ScenarioActors.named(register.custodian());
+        RegisterLoadService loads = services.service(RegisterLoadService.class);
+        List<InvalidInput.Problem> problems = loads.check(proposer, register.name(), true, rows).problems().stream()
+                .map(problem -> new InvalidInput.Problem(problem.field(), problem.code(), problem.details()))
+                .toList();
+        if (!problems.isEmpty()) {
+            throw new InvalidInput(problems);
+        }
+        String load = loads.create(proposer, register.name(), "scenario", true);
+        loads.stage(proposer, load, rows);
+        loads.propose(proposer, load);
+        loads.approve(ScenarioActors.named(register.custodian() + "#2"), load);
+    }
+
+    private static void assertValue(Line line, EngineServices services, Optional<LocalDate> day, int fieldArgument) {
+        String field = line.argument(fieldArgument);
+        Optional<Object> value = find(line, services, day)
+                .filter(entry -> !entry.closed())
+                .map(entry -> switch (field) {
+                    case "version" -> entry.version();
+                    case "validFrom" -> entry.validFrom();
+                    default -> entry.values().get(field);
+                });
+        ScenarioAssertion.assertEqual(
+                line.argument(fieldArgument + 1), value.map(CaseValues::toText).orElse("nothing"));
+    }
+
+    private static BiConsumer<Line, EngineServices> assertState(String expected) {
+        return (line, services) -> ScenarioAssertion.assertEqual(
+                expected,
+                find(line, services, Optional.empty())
+                        .map(entry -> entry.closed() ? "closed" : "active")
+                        .orElse("absent"));
+    }
+
+    private static BiConsumer<Line, EngineServices> assertHeld(boolean expected) {
+        return (line, services) -> ScenarioAssertion.assertEqual(
+                expected, services.service(RegisterService.class).isHeld(AUDITOR, line.argument(0), line.argument(1)));
+    }
+
+    private static Optional<Entry> find(Line line, EngineServices services, Optional<LocalDate> day) {
+        Actor custodian = ScenarioActors.named(declaration(line, services).custodian());
+        return services.service(RegisterService.class)
+                .find(custodian, line.argument(0), line.argument(1), day, Optional.empty());
+    }
+
+    private static RegisterDeclaration declaration(Line line, EngineServices services) {
+        return services.service(RegisterService.class)
+                .get(AUDITOR, line.argument(0))
+                .declaration();
+    }
+}

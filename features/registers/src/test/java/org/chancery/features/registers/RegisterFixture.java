@@ -1,0 +1,175 @@
+package org.chancery.features.registers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.awaitility.Awaitility;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.LicenceNodeFixture;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.PermitFixture;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.node.EngineNode;
+
+/** A node without Raft that runs the {@link ParcelPack}. */
+public final class RegisterFixture implements AutoCloseable {
+
+    public static final String PARCELS = "parcels";
+    public static final Actor REGISTRAR = new Actor("p-registrar", "land", Set.of(Role.CLERK), Set.of("land"));
+    public static final Actor COLLEAGUE = new Actor("p-colleague", "land", Set.of(Role.CLERK), Set.of("land"));
+    public static final Actor OTHER_CLERK = new Actor("p-tax", "tax", Set.of(Role.CLERK), Set.of("tax"));
+    public static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
+    public static final Actor ANALYST = new Actor("p-analyst", "amr", Set.of(Role.ANALYST), Set.of());
+
+    public final InMemoryLedger ledger = new InMemoryLedger();
+    public final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
+    public EngineNode engine;
+
+    private final Path directory;
+    private final ModelFiles pack;
+
+    /** A case that was started. */
+    public record Filed(EngineNode engine, Actor applicant, String number) {
+
+        /** Returns a field as the applicant sees it; empty if it has no value. */
+        public String field(String key) {
+            return engine.cases().view(applicant, number).fields().stream()
+                    .filter(field -> field.name().equals(key))
+                    .findFirst()
+                    .flatMap(CaseService.Field::value)
+                    .orElse("");
+        }
+
+        /** Returns the code of the BPMN error that it has caught; empty if there was none. */
+        public String error() {
+            return field("error");
+        }
+
+        public void completeTask() {
+            engine.tasks()
+                    .complete(
+                            REGISTRAR,
+                            engine.tasks().inbox(REGISTRAR, number).getFirst().id(),
+                            Map.of());
+        }
+    }
+
+    public RegisterFixture(Path directory, String visibility) {
+        this.directory = directory;
+        this.pack = ParcelPack.files(visibility);
+        engine = start("first");
+    }
+
+    static EngineConfig config(String node, Path directory, ModelFiles pack) {
+        ServiceBundle bundle = new ServiceBundle("create", pack.resources(), Map.of());
+        return new EngineConfig(
+                        node, DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false)
+                .withDataDirectory(directory);
+    }
+
+    private EngineNode start(String name) {
+        return (EngineNode) EngineNode.start(config("engine-1", directory.resolve(name), pack), ledger, keys);
+    }
+
+    /** Restarts the node with an empty database and no state map. */
+    public void loseDisk() {
+        engine.close();
+        engine = start(UUID.randomUUID().toString());
+    }
+
+    public RegisterService registers() {
+        return engine.service(RegisterService.class);
+    }
+
+    public RegisterLoadService loads() {
+        return engine.service(RegisterLoadService.class);
+    }
+
+    /** @param more alternating keys and values of further fields */
+    public Filed file(String process, String parcel, Object... more) {
+        Map<String, Object> form = new HashMap<>(Map.of("parcel", parcel));
+        for (int i = 0; i < more.length; i += 2) {
+            form.put((String) more[i], more[i + 1]);
+        }
+        Actor applicant = PermitFixture.newApplicant();
+        return new Filed(
+                engine,
+                applicant,
+                engine.cases().start(applicant, process, form, UUID.randomUUID().toString()));
+    }
+
+    public RegisterService.Entry latest(String parcel) {
+        return registers()
+                .history(REGISTRAR, PARCELS, parcel, Integer.MAX_VALUE)
+                .getFirst();
+    }
+
+    public CsvLoader.Outcome propose(boolean update, byte[] csv) {
+        try {
+            return new CsvLoader(engine, REGISTRAR, PARCELS, update, rows -> {})
+                    .propose("parcels.csv", () -> new ByteArrayInputStream(csv));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Proposes and approves a file, and waits until it is written. */
+    public RegisterLoadService.Load load(boolean update, String csv) {
+        CsvLoader.Outcome outcome = propose(update, csv.getBytes(StandardCharsets.UTF_8));
+        assertThat(outcome.report().problems()).isEmpty();
+        loads().approve(COLLEAGUE, outcome.load().orElseThrow());
+        return awaitDone(outcome.load().orElseThrow());
+    }
+
+    public RegisterLoadService.Load awaitDone(String load) {
+        engine.runBackgroundTasks();
+        return Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .until(() -> loads().get(REGISTRAR, load), found -> found.state() == RegisterLoadService.State.DONE);
+    }
+
+    /** Returns the records as a third party sees them. */
+    public List<String> records() {
+        return LongStream.range(0, ledger.head().size())
+                .mapToObj(leaf -> new String(ledger.leaf(leaf).publicPart(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    public Optional<byte[]> findModel(String hash) {
+        return engine.models().findByHash(hash);
+    }
+
+    /** Asserts that the database matches the ledger (I3), and that a witness accepts every record (I5). */
+    @Override
+    public void close() {
+        try (EngineNode closing = engine) {
+            closing.runBackgroundTasks();
+            LicenceNodeFixture.assertMatchesLedger(closing);
+            ConformanceChecker witness = closing.newConformanceChecker();
+            for (long leaf = 0; leaf < ledger.head().size(); leaf++) {
+                assertThat(witness.check(leaf, ledger.leaf(leaf).publicPart())).isEmpty();
+            }
+        }
+    }
+}
