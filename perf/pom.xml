@@ -73,6 +73,17 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>registers</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.chancery</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- InboxBenchIT starts it, on a database that must have its features' tables. -->
       <groupId>org.chancery</groupId>
       <artifactId>distribution</artifactId>

@@ -1,5 +1,6 @@
 package org.chancery.perf.cli;
 
+import org.chancery.perf.registers.RegistersBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,6 +171,11 @@ public final class BenchLauncher {
     void records(@Parameters(defaultValue = "20") int cases, @Parameters(arity = "0..1") Optional<Path> file)
             throws Exception {
         RecordSizeBench.run(cases, file);
+    }
+
+    @Command
+    int registers(@Parameters(defaultValue = "1000000") int entries) throws Exception {
+        return reportTargets(RegistersBench.run(keptDirectory("registers"), entries));
     }
 
     @Command

@@ -1,0 +1,314 @@
+package org.chancery.features.registers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.chancery.audit.conformance.CheckerStateStore;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.engine.conformance.BpmnConformanceChecker;
+import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.value.CanonicalJson;
+import org.chancery.ledger.Sha256;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Falsifies the records of an honest run, and expects a witness to report each lie at its record. */
+class LyingLeaderTest {
+
+    private static RegisterFixture node;
+    private static List<String> honest;
+
+    private List<JsonNode> records;
+
+    @BeforeAll
+    static void run(@TempDir Path directory) {
+        node = new RegisterFixture(directory, "open");
+        node.file("create", "A", "size", 1);
+        node.file("update", "A", "size", 2);
+        node.file("find", "A");
+        node.engine.runBackgroundTasks();
+        RegisterFixture.Filed holder = node.file("reserve", "A", "size", 3);
+        node.file("update", "A", "size", 4);
+        node.file("seize", "A", "size", 5);
+        holder.completeTask();
+        node.file("pause", "A");
+        node.file("create", "A", "size", 6);
+        node.load(false, "number,area\nB,1\nC,1\n");
+        node.engine.runBackgroundTasks();
+        honest = node.records();
+    }
+
+    @AfterAll
+    static void checkAndStop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void copyRecords() {
+        records = honest.stream().map(JsonCodec::parse).toList();
+    }
+
+    /** An event and the record that has it. */
+    private record Located(int leaf, ArrayNode transitions, ObjectNode event) {
+
+        void remove() {
+            transitions.removeIf(other -> other == event);
+        }
+    }
+
+    private List<Located> all(String type) {
+        List<Located> found = new ArrayList<>();
+        for (int leaf = 0; leaf < records.size(); leaf++) {
+            ArrayNode transitions = (ArrayNode) records.get(leaf).get("transitions");
+            for (JsonNode event : transitions) {
+                if (event.get("type").asText().equals(type)) {
+                    found.add(new Located(leaf, transitions, (ObjectNode) event));
+                }
+            }
+        }
+        return found;
+    }
+
+    private byte[] bytes(long leaf) {
+        return records.get((int) leaf).toString().getBytes(UTF_8);
+    }
+
+    /** Asserts that the first findings are in this record, and returns their codes. */
+    private List<String> findingsAt(Located lie) {
+        LedgerConformance witness = new LedgerConformance(node::findModel);
+        for (int leaf = 0; leaf < lie.leaf(); leaf++) {
+            assertThat(witness.read(leaf, bytes(leaf))).isEmpty();
+        }
+        return witness.read(lie.leaf(), bytes(lie.leaf())).stream()
+                .filter(finding -> finding.kind() == CheckerFinding.Kind.DEVIATION)
+                .map(CheckerFinding::code)
+                .toList();
+    }
+
+    private List<String> findingsIf(Located at, Consumer<ObjectNode> lie) {
+        lie.accept(at.event());
+        return findingsAt(at);
+    }
+
+    /** Changes an entry, and gives it the hash that fits. */
+    private static void forge(JsonNode written, Consumer<ObjectNode> change) {
+        ObjectNode entry = (ObjectNode) written.get("entry");
+        change.accept(entry);
+        byte[] json = CanonicalJson.write(JsonCodec.read(entry.toString(), Map.class));
+        ((ObjectNode) written).put("value", entry.get("version") + " active " + Sha256.base64Url(json));
+    }
+
+    @Test
+    void staleRead() {
+        JsonNode firstVersion = all("entry-written").getFirst().event().get("value");
+
+        assertThat(findingsIf(all("entry-read").getFirst(), read -> read.set("seen", firstVersion)))
+                .containsExactly("register-stale");
+    }
+
+    @Test
+    void skippedVersion() {
+        assertThat(findingsIf(all("entry-written").get(1), write -> forge(write, entry -> entry.put("version", 3))))
+                .containsExactly("register-version");
+    }
+
+    @Test
+    void ignoredHold() {
+        JsonNode laterWrite = all("entry-written").get(2).event();
+
+        assertThat(findingsIf(all("entry-refused").getFirst(), refusal -> refusal.setAll((ObjectNode) laterWrite)))
+                .containsExactly("register-hold");
+    }
+
+    @Test
+    void holdOnAHeldEntry() {
+        Located refusal = all("entry-refused").getFirst();
+        Located secondHold = all("entry-held").getLast();
+        records = new ArrayList<>(records);
+        records.set(refusal.leaf(), records.get(secondHold.leaf()));
+        secondHold.transitions().forEach(event -> {
+            if (event.has("seen")) {
+                ((ObjectNode) event).set("seen", refusal.event().get("seen"));
+            }
+        });
+
+        assertThat(findingsAt(refusal)).containsExactly("register-hold");
+    }
+
+    @Test
+    void releaseOfAnotherEntry() {
+        assertThat(findingsIf(all("entry-released").getFirst(), release -> release.put("slot", "A".repeat(43) + "=")))
+                .containsExactly("register-step");
+    }
+
+    @Test
+    void inventedRefusal() {
+        assertThat(findingsIf(all("entry-refused").getLast(), refusal -> refusal.put("reason", "held")))
+                .containsExactly("register-outcome");
+    }
+
+    @Test
+    void caseThatGoesOnAfterARefusal() {
+        assertThat(findingsIf(
+                        all("entry-read").getFirst(), read -> read.put("type", "entry-refused").put("reason", "absent")))
+                .containsExactly("register-outcome");
+    }
+
+    @Test
+    void stepWithoutItsEvent() {
+        Located hold = all("entry-held").getFirst();
+        hold.remove();
+
+        assertThat(findingsAt(hold)).containsExactly("register-step");
+    }
+
+    @Test
+    void writeWithoutAStep() {
+        Located write = all("entry-written").get(1);
+        ObjectNode extra = write.event().deepCopy();
+        forge(extra, entry -> entry.put("version", 3));
+        write.transitions().add(extra);
+
+        assertThat(findingsAt(write)).containsExactly("register-step");
+    }
+
+    @Test
+    void writeByAServiceWithoutTheRight() {
+        all("register-declared").getFirst().event().putArray("writers").add("create");
+
+        assertThat(findingsAt(all("entry-written").get(1))).containsExactly("register-right");
+    }
+
+    @Test
+    void brokenInvariant() {
+        assertThat(findingsIf(
+                        all("entry-written").getFirst(),
+                        write -> forge(write, entry -> entry.withObject("/values").put("area", -1))))
+                .containsExactly("register-invariant");
+    }
+
+    @Test
+    void publishedEntryThatDiffersFromItsHash() {
+        assertThat(findingsIf(all("entry-written").getFirst(), write -> write.withObject("/entry/values").put("area", 9)))
+                .containsExactly("register-entry");
+    }
+
+    @Test
+    void declarationWithoutItsFile() {
+        assertThat(findingsIf(all("register-declared").getFirst(), declared -> declared.put("file", "other")))
+                .containsExactly("register-undeployed");
+    }
+
+    @Test
+    void loadApprovedByItsProposer() {
+        JsonNode proposer = all("load-proposed").getFirst().event().get("by");
+
+        assertThat(findingsIf(all("load-approved").getFirst(), approval -> approval.set("by", proposer)))
+                .contains("register-load");
+    }
+
+    @Test
+    void loadWithoutApproval() {
+        all("load-approved").getFirst().remove();
+
+        assertThat(findingsAt(all("entries-loaded").getFirst())).containsExactly("register-load");
+    }
+
+    @Test
+    void loadOfMoreRowsThanWereProposed() {
+        all("load-proposed").getFirst().event().put("rows", 1);
+
+        assertThat(findingsAt(all("entries-loaded").getFirst())).containsExactly("register-load");
+    }
+
+    @Test
+    void loadAfterItsEnd() {
+        Located batch = all("entries-loaded").getFirst();
+        batch.remove();
+        batch.transitions().add(batch.event());
+
+        assertThat(findingsAt(batch)).containsExactly("register-load");
+    }
+
+    @Test
+    void wrongRoot() {
+        JsonNode earlier = all("state-root").getFirst().event().get("root");
+
+        assertThat(findingsIf(all("state-root").getLast(), root -> root.set("root", earlier)))
+                .containsExactly("register-root");
+    }
+
+    @Test
+    void rootThatClaimsToBeMoreRecentThanItIs() {
+        assertThat(findingsIf(all("state-root").getLast(), root -> root.put("asOf", "2999-01-01T00:00:00Z")))
+                .containsExactly("register-root");
+    }
+
+    @Test
+    void unreadableEvent() {
+        assertThat(findingsIf(all("entries-loaded").getFirst(), batch -> batch.put("entries", 7)))
+                .containsExactly("register-malformed");
+    }
+
+    @Test
+    void witnessThatRestartsAfterEveryRecordFindsTheSameAndHoldsItAgainstTheCase() {
+        Located hold = all("entry-held").getFirst();
+        hold.event().put("seen", "");
+        Map<String, byte[]> disk = new HashMap<>();
+        CheckerStateStore store = new CheckerStateStore() {
+            @Override
+            public Optional<byte[]> get(String name) {
+                return Optional.ofNullable(disk.get(name));
+            }
+
+            @Override
+            public void put(String name, byte[] value) {
+                disk.put(name, value);
+            }
+
+            @Override
+            public byte[] entry(long leaf) {
+                return bytes(leaf);
+            }
+        };
+        List<ConformanceFinding> findings = new ArrayList<>();
+        BpmnConformanceChecker witness = new BpmnConformanceChecker(node::findModel);
+        witness.init(store);
+
+        for (int leaf = 0; leaf < records.size(); leaf++) {
+            findings.addAll(witness.check(leaf, bytes(leaf)));
+            byte[] saved = witness.saveState();
+            witness = new BpmnConformanceChecker(node::findModel);
+            witness.init(store);
+            witness.restoreState(saved);
+        }
+
+        ConformanceChecker steady = node.engine.newConformanceChecker();
+        assertThat(findings)
+                .hasSize(1)
+                .isEqualTo(IntStream.range(0, records.size())
+                        .mapToObj(leaf -> steady.check(leaf, bytes(leaf)))
+                        .flatMap(List::stream)
+                        .toList());
+        assertThat(witness.result(records.get(hold.leaf()).get("case").asText()).orElseThrow().deviations())
+                .extracting(CheckerFinding::code)
+                .containsExactly("register-stale");
+    }
+}

@@ -1,0 +1,2 @@
+/** The benchmark of a large register. */
+package org.chancery.perf.registers;
