@@ -1,6 +1,5 @@
 package org.chancery.perf.cli;
 
-import org.chancery.perf.registers.RegistersBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +30,7 @@ import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
 import org.chancery.perf.ledger.LedgerBenchOptions;
 import org.chancery.perf.notifications.NotificationBench;
+import org.chancery.perf.registers.RegistersBench;
 import org.chancery.perf.scenario.ScenariosBench;
 import org.chancery.testkit.Tool;
 import picocli.CommandLine;

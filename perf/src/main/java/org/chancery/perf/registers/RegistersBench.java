@@ -1,6 +1,5 @@
 package org.chancery.perf.registers;
 
-import org.chancery.engine.fixtures.RetryingClient;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterLoadService;
@@ -103,7 +103,8 @@ public final class RegistersBench {
         System.out.printf("dry run and staging: %.0f s%n", staged);
         RegisterLoadService loads = engine.service(RegisterLoadService.class);
         loads.approve(APPROVER, load);
-        Timing.await("the load", TIMEOUT, 500, () -> loads.get(APPROVER, load).state() == RegisterLoadService.State.DONE);
+        Timing.await(
+                "the load", TIMEOUT, 500, () -> loads.get(APPROVER, load).state() == RegisterLoadService.State.DONE);
         double total = Timing.secondsSince(start);
         System.out.printf(
                 "writing: %.0f s, %.0f rows/s; with the dry run and staging, %.0f rows/s%n",
@@ -126,7 +127,8 @@ public final class RegistersBench {
                         == engine.ledger().witnesses().status().size());
         System.out.printf("witnesses finish %.0f s later%n", Timing.secondsSince(start));
         expect(
-                witnesses.conformanceStatements().stream().allMatch(statement -> statement.findings().isEmpty()),
+                witnesses.conformanceStatements().stream()
+                        .allMatch(statement -> statement.findings().isEmpty()),
                 "witnesses find nothing");
     }
 
@@ -146,7 +148,8 @@ public final class RegistersBench {
         System.gc();
         Runtime runtime = Runtime.getRuntime();
         System.out.printf(
-                "heap: %d MB in use of %d%n", runtime.totalMemory() - runtime.freeMemory() >> 20, runtime.maxMemory() >> 20);
+                "heap: %d MB in use of %d%n",
+                runtime.totalMemory() - runtime.freeMemory() >> 20, runtime.maxMemory() >> 20);
     }
 
     private void measure(String name, int maxMillis, Consumer<String> query) {

@@ -39,7 +39,7 @@ final class ManualPdfRenderer {
             if (!fontSet.hasChinese() && hasChinese(manual)) {
                 throw new DocumentationException(DocumentationException.Reason.NO_FONT);
             }
-            try (PDDocument document = Loader.loadPDF(typeset(manual, fontSet))) {
+            try (PDDocument document = Loader.loadPDF(typeset(withBookmarks(manual.document), fontSet))) {
                 addDiagramsAndFooters(document, manual, new PdfPageWriter(document, fontSet));
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
                 document.save(out);
@@ -58,7 +58,7 @@ final class ManualPdfRenderer {
         return (manual.document.text() + labels).codePoints().anyMatch(Character::isIdeographic);
     }
 
-    private static byte[] typeset(ServiceManual manual, PdfFontSet fontSet) throws IOException {
+    static byte[] typeset(Document page, PdfFontSet fontSet) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (PDDocument document = new PDDocument()) {
             PdfRendererBuilder builder = new PdfRendererBuilder();
@@ -68,7 +68,7 @@ final class ManualPdfRenderer {
             builder.usePDDocument(document)
                     .useReplacementText(String.valueOf(MISSING_GLYPH))
                     .useUriResolver((base, uri) -> null) // never fetch external resources
-                    .withW3cDocument(new W3CDom().fromJsoup(withBookmarks(manual.document)), "")
+                    .withW3cDocument(new W3CDom().fromJsoup(page), "")
                     .toStream(out)
                     .run();
         }

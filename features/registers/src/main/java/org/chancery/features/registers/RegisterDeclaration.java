@@ -32,12 +32,27 @@ public record RegisterDeclaration(
         Set<String> writers,
         Set<String> readers,
         Set<String> overrideHolds,
-        SortedMap<String, String> invariants) {
+        SortedMap<String, String> invariants,
+        List<DocumentType> documents) {
+
+    /**
+     * A certificate or letter that shows an entry. The pack's texts {@code document.NAME.title} and
+     * {@code document.NAME.text} word it.
+     *
+     * @param fields the fields that it prints
+     * @param disclose those of them that its public page shows
+     * @param validUntil the public date field with its last valid day; empty if it does not expire
+     */
+    public record DocumentType(String name, List<String> fields, List<String> disclose, String validUntil) {}
 
     public static final String SUFFIX = ".register";
 
     /** The longest key, and the longest indexed prefix of a value, in UTF-16 units. */
     public static final int MAX_KEY_LENGTH = 128;
+
+    public Optional<DocumentType> document(String name) {
+        return documents.stream().filter(type -> type.name().equals(name)).findFirst();
+    }
 
     public Optional<FormField> field(String name) {
         return fields.stream().filter(field -> field.key().equals(name)).findFirst();

@@ -43,6 +43,7 @@ class LyingLeaderTest {
         node.file("create", "A", "size", 1);
         node.file("update", "A", "size", 2);
         node.file("find", "A");
+        node.file("certify", "A");
         node.engine.runBackgroundTasks();
         RegisterFixture.Filed holder = node.file("reserve", "A", "size", 3);
         node.file("update", "A", "size", 4);
@@ -124,6 +125,14 @@ class LyingLeaderTest {
     }
 
     @Test
+    void documentOfAnOldVersion() {
+        JsonNode firstVersion = all("entry-written").getFirst().event().get("value");
+
+        assertThat(findingsIf(all("document-issued").getFirst(), issued -> issued.set("seen", firstVersion)))
+                .containsExactly("register-stale");
+    }
+
+    @Test
     void skippedVersion() {
         assertThat(findingsIf(all("entry-written").get(1), write -> forge(write, entry -> entry.put("version", 3))))
                 .containsExactly("register-version");
@@ -167,7 +176,8 @@ class LyingLeaderTest {
     @Test
     void caseThatGoesOnAfterARefusal() {
         assertThat(findingsIf(
-                        all("entry-read").getFirst(), read -> read.put("type", "entry-refused").put("reason", "absent")))
+                        all("entry-read").getFirst(),
+                        read -> read.put("type", "entry-refused").put("reason", "absent")))
                 .containsExactly("register-outcome");
     }
 
@@ -200,13 +210,16 @@ class LyingLeaderTest {
     void brokenInvariant() {
         assertThat(findingsIf(
                         all("entry-written").getFirst(),
-                        write -> forge(write, entry -> entry.withObject("/values").put("area", -1))))
+                        write -> forge(
+                                write, entry -> entry.withObject("/values").put("area", -1))))
                 .containsExactly("register-invariant");
     }
 
     @Test
     void publishedEntryThatDiffersFromItsHash() {
-        assertThat(findingsIf(all("entry-written").getFirst(), write -> write.withObject("/entry/values").put("area", 9)))
+        assertThat(findingsIf(
+                        all("entry-written").getFirst(),
+                        write -> write.withObject("/entry/values").put("area", 9)))
                 .containsExactly("register-entry");
     }
 
@@ -307,7 +320,9 @@ class LyingLeaderTest {
                         .mapToObj(leaf -> steady.check(leaf, bytes(leaf)))
                         .flatMap(List::stream)
                         .toList());
-        assertThat(witness.result(records.get(hold.leaf()).get("case").asText()).orElseThrow().deviations())
+        assertThat(witness.result(records.get(hold.leaf()).get("case").asText())
+                        .orElseThrow()
+                        .deviations())
                 .extracting(CheckerFinding::code)
                 .containsExactly("register-stale");
     }

@@ -23,11 +23,13 @@ public final class ParcelPack {
     private static final String DECLARATION = """
             {"id":"parcels","type":"default",
              "register":{"key":"number","custodian":"land","visibility":"%s","indexes":["street"],
-              "overrideHolds":["seize"],"invariants":{"area":"area > 0"}},
+              "overrideHolds":["seize"],"invariants":{"area":"area > 0"},
+              "documents":{"title":{"fields":["number","area","owner","expires"],"disclose":["number"],"validUntil":"expires"}}},
              "components":[
               {"type":"textfield","key":"number","label":"Number","properties":{"privacy":"public"}},
               {"type":"number","key":"area","label":"Area","validate":{"required":true},"properties":{"privacy":"public"}},
               {"type":"textfield","key":"street","label":"Street","properties":{"privacy":"public"}},
+              {"type":"datetime","subtype":"date","key":"expires","label":"Expires","properties":{"privacy":"public"}},
               {"type":"textfield","key":"owner","label":"Owner"}]}""";
 
     private static final String CATCH_ERRORS = """
@@ -59,7 +61,12 @@ public final class ParcelPack {
                                 "findEntry; entryValues=foundArea=area; personalValues=foundOwner=owner; validOn=day"),
                         process("reserve", true, "holdEntry", "wait", UPDATE),
                         process("pause", true, "holdEntry", "releaseEntry", "wait"),
-                        process("seize", true, UPDATE))
+                        process("seize", true, UPDATE),
+                        process("certify", true, "issueDocument; documentType=title"),
+                        process(
+                                "amend",
+                                true,
+                                "updateEntry; entryValues=street, expires=day; personalValues=owner=name"))
                 .with(Map.of(
                         "parcels.register",
                         DECLARATION.formatted(visibility),

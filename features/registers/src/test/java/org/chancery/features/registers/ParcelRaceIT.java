@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,7 +43,10 @@ class ParcelRaceIT extends ThreeNodeFixture {
                 new Node(
                         ledgerNode,
                         EngineNode.start(
-                                RegisterFixture.config("engine-" + node, directory(node).resolve("engine"), ParcelPack.files("closed")),
+                                RegisterFixture.config(
+                                        "engine-" + node,
+                                        directory(node).resolve("engine"),
+                                        ParcelPack.files("closed")),
                                 ledgerNode.ledger(),
                                 ledgerNode.subjectKeys())));
     }
@@ -55,7 +57,8 @@ class ParcelRaceIT extends ThreeNodeFixture {
         Map<String, Object> form = Map.of("parcel", "P-" + pair, "size", 1);
         together.await();
         return new Application(
-                applicant, RETRY.call(() -> engine.cases().start(applicant, pair % 2 == 0 ? "create" : "reserve", form, "once")));
+                applicant,
+                RETRY.call(() -> engine.cases().start(applicant, pair % 2 == 0 ? "create" : "reserve", form, "once")));
     }
 
     @Test
@@ -82,7 +85,10 @@ class ParcelRaceIT extends ThreeNodeFixture {
         for (int pair = 0; pair < PAIRS; pair++) {
             List<String> winners = applications.subList(2 * pair, 2 * pair + 2).stream()
                     .map(Future::resultNow)
-                    .filter(filed -> engine.cases().view(filed.applicant(), filed.number()).summary().status()
+                    .filter(filed -> engine.cases()
+                                    .view(filed.applicant(), filed.number())
+                                    .summary()
+                                    .status()
                             != CaseService.Status.REFUSED)
                     .map(Application::number)
                     .toList();
@@ -98,7 +104,8 @@ class ParcelRaceIT extends ThreeNodeFixture {
         }
         ConformanceChecker witness = engine.newConformanceChecker();
         for (long leaf = 0; leaf < engine.ledger().head().size(); leaf++) {
-            assertThat(witness.check(leaf, engine.ledger().leaf(leaf).publicPart())).isEmpty();
+            assertThat(witness.check(leaf, engine.ledger().leaf(leaf).publicPart()))
+                    .isEmpty();
         }
     }
 }

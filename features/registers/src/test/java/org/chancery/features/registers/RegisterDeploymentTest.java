@@ -7,7 +7,6 @@ import static org.chancery.features.registers.RegisterFixture.PARCELS;
 import static org.chancery.features.registers.RegisterFixture.REGISTRAR;
 
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineException.ModelRefused;
@@ -66,11 +65,13 @@ class RegisterDeploymentTest {
             ["street"]           | ["owner"]                                      | declaration.index
             area > 0             | owner != null                                  | declaration.invariant
             area > 0             | area >                                         | model.feel-syntax
-            "key":"owner"        | "key":"version"                                | declaration.reserved
+            "key":"street"       | "key":"version"                                | declaration.reserved
             "label":"Owner"      | "readonly":true                                | declaration.conditional
             "label":"Owner"      | "properties":{"check":"none"}                  | form.unknown-check
+            ["number"]           | ["street"]                                     | declaration.document
+            Until":"expires"     | Until":"area"                                  | declaration.document
             "components"         | components                                     | form.malformed
-            "key":"owner"        | "key":"holder"                                 | migration.field
+            "owner"              | "holder"                                       | migration.field
             "label":"Owner"      | "properties":{"privacy":"public"}              | migration.field
             "type":"number"      | "type":"textfield"                             | migration.field
             "closed"             | "open"                                         | migration.fixed
@@ -85,7 +86,8 @@ class RegisterDeploymentTest {
     @Test
     void registerWithEntriesCannotBeRemovedOrTakenOver() {
         ModelFiles without = ParcelPack.withProcesses(ParcelPack.process("create", false, "wait"));
-        ModelFiles stranger = OWNER.with(ParcelPack.withProcesses(ParcelPack.process("stranger", false, "holdEntry")).texts());
+        ModelFiles stranger = OWNER.with(ParcelPack.withProcesses(ParcelPack.process("stranger", false, "holdEntry"))
+                .texts());
 
         assertThat(deploy(without)).containsExactly("migration.register-removed");
         assertThat(deploy(stranger)).containsExactly("declaration.owned");
@@ -96,7 +98,8 @@ class RegisterDeploymentTest {
         assertThat(deploy(declaring("area > 0", "area > 10"))).isEmpty();
         assertThat(deploy(declaring("[\"street\"]", "[\"area\"]"))).isEmpty();
 
-        assertThat(node.registers().search(REGISTRAR, PARCELS, "area", "5", "").entries()).hasSize(1);
+        assertThat(node.registers().search(REGISTRAR, PARCELS, "area", "5", "").entries())
+                .hasSize(1);
     }
 
     @Test
@@ -125,6 +128,7 @@ class RegisterDeploymentTest {
             findEntry; personalValues=x=area                       | entry-task.personal-field
             findEntry; entryValues=size=area                       | model.template.field
             findEntry; entryKey=name                               | data.personal
+            issueDocument; documentType=deed                       | entry-task.document
             createEntry                                            | entry-task.required
             updateEntry; entryValues=number=street                 | entry-task.field
             updateEntry; entryValues=street=name                   | data.personal
@@ -132,16 +136,18 @@ class RegisterDeploymentTest {
             updateEntry; personalValues=owner=typo                 | data.never-set
             """)
     void taskThatCouldNotWorkIsRefused(String step, String code) {
-        assertThat(deploy(OWNER.with(ParcelPack.withProcesses(ParcelPack.process("create", false, step)).texts())))
+        assertThat(deploy(OWNER.with(ParcelPack.withProcesses(ParcelPack.process("create", false, step))
+                        .texts())))
                 .containsExactly(code);
     }
 
     @Test
     void personalValueThatWasFoundCannotBeWrittenInClear() {
-        String process =
-                ParcelPack.process("create", false, "findEntry; personalValues=x=owner", "updateEntry; entryValues=street=x");
+        String process = ParcelPack.process(
+                "create", false, "findEntry; personalValues=x=owner", "updateEntry; entryValues=street=x");
 
-        assertThat(deploy(OWNER.with(ParcelPack.withProcesses(process).texts()))).containsExactly("data.personal");
+        assertThat(deploy(OWNER.with(ParcelPack.withProcesses(process).texts())))
+                .containsExactly("data.personal");
     }
 
     @Test

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
 import org.chancery.features.registers.RegisterLoadService.Load;
 import org.chancery.features.registers.RegisterLoadService.Report;
 import org.chancery.features.registers.RegisterLoadService.Row;
 import org.chancery.features.registers.RegisterLoadService.State;
-import org.chancery.engine.EachDatabase;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -97,9 +97,12 @@ class RegisterLoadTest {
 
     @Test
     void readsWhatSpreadsheetsWrite() {
-        node.load(false, "\uFEFFnumber,area,street,validFrom\r\nA-1,10.50,\"天山路 1, \"\"east\"\"\",2001-02-03\r\n,,,\r\n");
+        node.load(
+                false, "\uFEFFnumber,area,street,validFrom\r\nA-1,10.50,\"天山路 1, \"\"east\"\"\",2001-02-03\r\n,,,\r\n");
 
-        RegisterService.Entry entry = node.registers().history(RegisterService.ANONYMOUS, PARCELS, "A-1", 9).getFirst();
+        RegisterService.Entry entry = node.registers()
+                .history(RegisterService.ANONYMOUS, PARCELS, "A-1", 9)
+                .getFirst();
         assertThat(entry.values())
                 .isEqualTo(Map.of("number", "A-1", "area", new BigDecimal("10.5"), "street", "天山路 1, \"east\""));
         assertThat(entry.validFrom()).isEqualTo(LocalDate.of(2001, 2, 3));
@@ -127,9 +130,11 @@ class RegisterLoadTest {
             assertThatThrownBy(() -> node.loads().create(outsider, PARCELS, "x", false))
                     .isInstanceOf(EngineException.NotFound.class);
         }
-        assertThatThrownBy(() -> node.loads().stage(REGISTRAR, load, List.of(new Row(3, Map.of("number", "C-2", "area", "1")))))
+        assertThatThrownBy(() ->
+                        node.loads().stage(REGISTRAR, load, List.of(new Row(3, Map.of("number", "C-2", "area", "1")))))
                 .hasMessageContaining("load.state");
-        assertThat(node.loads().staged(COLLEAGUE, load, 0)).containsExactly(new Row(2, Map.of("number", "C-1", "area", "1")));
+        assertThat(node.loads().staged(COLLEAGUE, load, 0))
+                .containsExactly(new Row(2, Map.of("number", "C-1", "area", "1")));
         assertThat(exists("C-1")).isFalse();
 
         node.loads().approve(COLLEAGUE, load);
@@ -158,7 +163,9 @@ class RegisterLoadTest {
         node.loads().approve(COLLEAGUE, load);
 
         Report written = node.loads().get(REGISTRAR, load).written();
-        assertThat(written.problems()).extracting(problem -> problem.code()).containsExactly("load.exists", "load.held");
+        assertThat(written.problems())
+                .extracting(problem -> problem.code())
+                .containsExactly("load.exists", "load.held");
         assertThat(written.created()).isEqualTo(1);
     }
 

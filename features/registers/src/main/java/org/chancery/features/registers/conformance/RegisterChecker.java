@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.ModuleChecker;
@@ -27,6 +28,8 @@ final class RegisterChecker implements ModuleChecker {
 
     /** A leader records a root every few seconds. */
     private static final int MAX_UNCOVERED_CHANGES = 10_000;
+
+    private static final Pattern VALUE = Pattern.compile("[1-9]\\d{0,8} (active|closed) [\\w-]{43}");
 
     private final Store store;
     private final List<CheckerFinding> findings = new ArrayList<>();
@@ -158,7 +161,7 @@ final class RegisterChecker implements ModuleChecker {
     private void write(Event event, Map<?, ?> written) {
         String slot = (String) written.get("slot");
         String value = (String) written.get("value");
-        if (!WitnessState.isSlot(slot) || !value.matches("[1-9]\\d{0,8} (active|closed) [\\w-]{43}")) {
+        if (!WitnessState.isSlot(slot) || !VALUE.matcher(value).matches()) {
             report(event, "register-malformed");
             return;
         }

@@ -10,7 +10,7 @@ public final class RegisterConformance implements ConformanceExtension {
 
     /** Each register task records exactly one of these. */
     public static final Set<String> STEP_EVENTS =
-            Set.of("entry-read", "entry-written", "entry-held", "entry-released", "entry-refused");
+            Set.of("entry-read", "entry-written", "entry-held", "entry-released", "entry-refused", "document-issued");
 
     @Override
     public Set<String> nonFlowTransitions() {

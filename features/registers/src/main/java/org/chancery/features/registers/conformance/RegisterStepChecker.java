@@ -13,13 +13,22 @@ final class RegisterStepChecker {
 
     /** The event of each template that succeeds. */
     private static final Map<String, String> EVENTS = Map.of(
-            "findEntry", "entry-read",
-            "createEntry", "entry-written",
-            "updateEntry", "entry-written",
-            "correctEntry", "entry-written",
-            "closeEntry", "entry-written",
-            "holdEntry", "entry-held",
-            "releaseEntry", "entry-released");
+            "findEntry",
+            "entry-read",
+            "createEntry",
+            "entry-written",
+            "updateEntry",
+            "entry-written",
+            "correctEntry",
+            "entry-written",
+            "closeEntry",
+            "entry-written",
+            "holdEntry",
+            "entry-held",
+            "releaseEntry",
+            "entry-released",
+            "issueDocument",
+            "document-issued");
 
     private final WitnessState state;
     private final Map<String, String> holders;
@@ -147,6 +156,7 @@ final class RegisterStepChecker {
             case "findEntry" -> current.isEmpty() ? "absent" : "";
             case "holdEntry" -> held ? "held" : "";
             case "releaseEntry" -> "";
+            case "issueDocument" -> active ? "" : "absent";
             case "createEntry" -> blocked ? "held" : active ? "taken" : "";
             default -> blocked ? "held" : active ? "" : "absent";
         };

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.chancery.engine.conformance.ModuleChecker;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Hash;
@@ -16,6 +17,7 @@ import org.chancery.ledger.proof.SparseMerkleMap;
 final class WitnessState {
 
     private static final int MAX_PAGES_IN_MEMORY = 4_000;
+    private static final Pattern SLOT = Pattern.compile("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
 
     record Rules(
             boolean open,
@@ -77,7 +79,7 @@ final class WitnessState {
 
     /** Accepts only the canonical spelling, since holds are kept by it. */
     static boolean isSlot(String text) {
-        return text.matches("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
+        return SLOT.matcher(text).matches();
     }
 
     Summary summary() {

@@ -2,7 +2,9 @@ package org.chancery.features.registers.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +19,7 @@ import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 
 /** Parses and validates the file that declares a register. */
 final class DeclarationParser {
@@ -42,7 +45,8 @@ final class DeclarationParser {
             "writers",
             "readers",
             "overrideHolds",
-            "invariants");
+            "invariants",
+            "documents");
 
     private DeclarationParser() {}
 
@@ -74,19 +78,53 @@ final class DeclarationParser {
                 names(rules, "writers"),
                 names(rules, "readers"),
                 names(rules, "overrideHolds"),
-                invariants(rules.path("invariants")));
+                invariants(rules.path("invariants")),
+                documents(rules.path("documents"), form));
         validate(declaration);
         return declaration;
     }
 
     private static SortedSet<String> names(JsonNode rules, String rule) {
+        return Collections.unmodifiableSortedSet(new TreeSet<>(list(rules, rule)));
+    }
+
+    private static List<String> list(JsonNode rules, String rule) {
         JsonNode list = rules.path(rule);
         require(
                 list.isMissingNode() || list.isArray() && list.valueStream().allMatch(JsonNode::isTextual),
                 "declaration.rule",
                 rule);
-        return Collections.unmodifiableSortedSet(
-                new TreeSet<>(list.valueStream().map(JsonNode::asText).toList()));
+        return list.valueStream().map(JsonNode::asText).toList();
+    }
+
+    private static List<DocumentType> documents(JsonNode object, FormSchema form) {
+        require(object.isMissingNode() || object.isObject(), "declaration.rule", "documents");
+        List<DocumentType> types = new ArrayList<>();
+        object.forEachEntry((name, json) -> {
+            DocumentType type = new DocumentType(
+                    name,
+                    list(json, "fields"),
+                    list(json, "disclose"),
+                    json.path("validUntil").asText());
+            boolean expiryFits = type.validUntil().isEmpty()
+                    || type.fields().contains(type.validUntil())
+                            && form.field(type.validUntil())
+                                    .filter(field -> field.kind() == FormField.Kind.DATE && !field.personal())
+                                    .isPresent();
+            require(
+                    name.matches(TemplateProperties.CODE)
+                            && json.propertyStream()
+                                    .allMatch(member -> member.getKey().matches("fields|disclose|validUntil"))
+                            && !type.fields().isEmpty()
+                            && type.fields().stream()
+                                    .allMatch(key -> form.field(key).isPresent())
+                            && type.fields().containsAll(type.disclose())
+                            && expiryFits,
+                    "declaration.document",
+                    name);
+            types.add(type);
+        });
+        return List.copyOf(types);
     }
 
     private static SortedMap<String, String> invariants(JsonNode object) {

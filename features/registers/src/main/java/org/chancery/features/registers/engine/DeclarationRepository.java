@@ -54,6 +54,15 @@ record DeclarationRepository(Connection connection) {
                 connection, "select * from CH_REGISTER_DECLARATION order by NAME_", DeclarationRepository::read);
     }
 
+    /** Returns the latest version of the owning service, which has the register's texts. */
+    String definitionId(Declared declared) {
+        return Jdbc.strings(
+                        connection,
+                        "select ID_ from ACT_RE_PROCDEF where KEY_ = ? order by VERSION_ desc limit 1",
+                        declared.owner())
+                .getFirst();
+    }
+
     void save(Declared declared) {
         delete(declared.declaration().name());
         Jdbc.update(

@@ -16,11 +16,9 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.value.CanonicalJson;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService;
@@ -52,11 +50,10 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     }
 
     private static Register toRegister(Connection connection, Declared declared, Actor actor) {
-        List<String> definition = Jdbc.strings(
-                connection,
-                "select ID_ from ACT_RE_PROCDEF where KEY_ = ? order by VERSION_ desc limit 1",
-                declared.owner());
-        return new Register(declared.declaration(), definition.getFirst(), declared.isCustodian(actor));
+        return new Register(
+                declared.declaration(),
+                new DeclarationRepository(connection).definitionId(declared),
+                declared.isCustodian(actor));
     }
 
     @Override
@@ -193,22 +190,13 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
         Map<String, Object> values = new TreeMap<>(entry.values());
         Set<String> withheld = new TreeSet<>();
         Set<String> erased = new TreeSet<>();
-        entry.personal().forEach((field, encrypted) -> {
-            if (!declared.isCustodian(actor)) {
+        for (String field : entry.personal().keySet()) {
+            if (declared.isCustodian(actor)) {
+                entry.read(field).ifPresentOrElse(value -> values.put(field, value), () -> erased.add(field));
+            } else {
                 withheld.add(field);
-                return;
             }
-            try {
-                values.put(
-                        field,
-                        PersonalValue.Store.current()
-                                .orElseThrow()
-                                .decrypt(encrypted)
-                                .value());
-            } catch (EngineException.NotPermitted noKey) {
-                erased.add(field);
-            }
-        });
+        }
         return new Entry(
                 entry.key(),
                 entry.version(),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
@@ -38,6 +39,7 @@ record EntryFactory(
     private static final int MAX_DOCUMENT_BYTES = 16_000;
     private static final int MAX_CIPHERTEXTS_LENGTH = 60_000;
     private static final int SALT_BYTES = 16;
+    private static final Pattern VISIBLE = Pattern.compile("\\P{C}+");
 
     EntryFactory(RegisterDeclaration declaration, EngineConfig config, String source) {
         this(
@@ -98,7 +100,8 @@ record EntryFactory(
                 personal,
                 declaration.open() ? "" : Base64.getEncoder().encodeToString(AesGcm.randomBytes(SALT_BYTES)),
                 now,
-                source);
+                source,
+                "");
         if (entry.documentText().getBytes(StandardCharsets.UTF_8).length > MAX_DOCUMENT_BYTES
                 || entry.ciphertexts().length() > MAX_CIPHERTEXTS_LENGTH) {
             problems.add(new Problem("", "register.too-large", Map.of()));
@@ -129,7 +132,7 @@ record EntryFactory(
         Object stored = validate(declaration.field(declaration.key()).orElseThrow(), key, problems);
         if (problems.size() == before
                 && (!key.equals(stored)
-                        || !key.matches("\\P{C}+")
+                        || !VISIBLE.matcher(key).matches()
                         || key.length() > RegisterDeclaration.MAX_KEY_LENGTH)) {
             problems.add(
                     new Problem(declaration.key(), "register.key", Map.of("max", RegisterDeclaration.MAX_KEY_LENGTH)));

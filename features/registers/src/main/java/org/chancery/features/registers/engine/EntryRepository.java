@@ -104,6 +104,17 @@ record EntryRepository(Connection connection, String register) {
                 limit);
     }
 
+    /** Returns whether one of these versions, inclusive, closed the entry. */
+    boolean wasClosed(String key, int first, int last) {
+        return Jdbc.exists(
+                connection,
+                SELECT + "KEY_ = ? and VERSION_ between ? and ? and CLOSED_ = 1 limit 1",
+                register,
+                encode(key),
+                first,
+                last);
+    }
+
     /** Returns latest versions in the order of their keys. */
     List<Match> searchKeys(String prefix, String after, int limit) {
         return Jdbc.query(
@@ -143,12 +154,13 @@ record EntryRepository(Connection connection, String register) {
     void insert(RegisterDeclaration declaration, Optional<EntryVersion> previous, EntryVersion entry) {
         Jdbc.update(
                 connection,
-                "insert into CH_REGISTER_ENTRY (REGISTER_, KEY_, VERSION_, VALID_FROM_, RECORDED_AT_, SOURCE_,"
-                        + " DOCUMENT_, CIPHERTEXTS_) values (?, ?, ?, ?, ?, ?, ?, ?)",
+                "insert into CH_REGISTER_ENTRY (REGISTER_, KEY_, VERSION_, VALID_FROM_, CLOSED_, RECORDED_AT_, SOURCE_,"
+                        + " DOCUMENT_, CIPHERTEXTS_) values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 register,
                 encode(entry.key()),
                 entry.version(),
                 entry.validFrom().toEpochDay(),
+                entry.closed() ? 1 : 0,
                 entry.recordedAt(),
                 entry.source(),
                 entry.documentText(),

@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.value.CanonicalJson;
@@ -32,7 +34,26 @@ record EntryVersion(
         Map<String, PersonalValue.Encrypted> personal,
         String salt,
         Instant recordedAt,
-        String source) {
+        String source,
+        String documentText) {
+
+    /** @param documentText empty to derive it from the other values */
+    EntryVersion {
+        if (documentText.isEmpty()) {
+            Map<String, String> commitments = new TreeMap<>();
+            personal.forEach((field, value) -> commitments.put(field, value.commitment()));
+            Map<String, Object> document = Map.of(
+                    "register", register,
+                    "key", key,
+                    "version", version,
+                    "change", change.name(),
+                    "validFrom", validFrom.toString(),
+                    "values", CaseValueCodec.encode(values),
+                    "personal", commitments,
+                    "salt", salt);
+            documentText = new String(CanonicalJson.write(document), StandardCharsets.UTF_8);
+        }
+    }
 
     static Hash slot(String register, String key) {
         return new Hash(Sha256.of(register + "\0" + key));
@@ -42,33 +63,27 @@ record EntryVersion(
         return change == Change.CLOSE;
     }
 
-    Map<String, Object> document() {
-        Map<String, String> commitments = new TreeMap<>();
-        personal.forEach((field, value) -> commitments.put(field, value.commitment()));
-        return Map.of(
-                "register", register,
-                "key", key,
-                "version", version,
-                "change", change.name(),
-                "validFrom", validFrom.toString(),
-                "values", CaseValueCodec.encode(values),
-                "personal", commitments,
-                "salt", salt);
-    }
-
-    String documentText() {
-        return new String(CanonicalJson.write(document()), StandardCharsets.UTF_8);
+    /** Returns a field's value; empty if it has none, or if its subject was erased. Only within an engine command. */
+    Optional<Object> read(String field) {
+        try {
+            return Optional.ofNullable(personal.get(field))
+                    .map(PersonalValue.Store.current().orElseThrow()::decrypt)
+                    .map(PersonalValue::value)
+                    .or(() -> Optional.ofNullable(values.get(field)));
+        } catch (EngineException.NotPermitted erased) {
+            return Optional.empty();
+        }
     }
 
     String mapValue() {
-        return version + (closed() ? " closed " : " active ") + Sha256.base64Url(documentText());
+        return version + (closed() ? " closed " : " active ") + Sha256.base64Url(documentText);
     }
 
     /** Returns what a record publishes about it. */
     Map<String, Object> toPublic() {
         String slot = slot(register, key).base64();
         return salt.isEmpty()
-                ? Map.of("slot", slot, "value", mapValue(), "entry", document())
+                ? Map.of("slot", slot, "value", mapValue(), "entry", JsonCodec.read(documentText, Map.class))
                 : Map.of("slot", slot, "value", mapValue());
     }
 
@@ -100,6 +115,7 @@ record EntryVersion(
                 personal,
                 document.path("salt").asText(),
                 recordedAt,
-                source);
+                source,
+                documentText);
     }
 }

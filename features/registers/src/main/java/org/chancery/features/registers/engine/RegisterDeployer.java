@@ -107,6 +107,9 @@ final class RegisterDeployer {
         if (task.sharded() && step.locks()) {
             report.accept("entry-task.sharded", "");
         }
+        step.document()
+                .filter(name -> declaration.document(name).isEmpty())
+                .ifPresent(name -> report.accept("entry-task.document", name));
         boolean reads = step.operation() == RegisterOperation.FIND;
         step.fields(step.values())
                 .filter(name -> !reads || !DeclarationParser.BUILT_IN_FIELDS.contains(name))

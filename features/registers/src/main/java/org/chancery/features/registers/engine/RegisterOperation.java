@@ -10,10 +10,11 @@ enum RegisterOperation {
     CORRECT,
     CLOSE,
     HOLD,
-    RELEASE;
+    RELEASE,
+    ISSUE;
 
     /** Returns the name of its task template, such as {@code findEntry}. */
     String template() {
-        return name().toLowerCase(Locale.ROOT) + "Entry";
+        return this == ISSUE ? "issueDocument" : name().toLowerCase(Locale.ROOT) + "Entry";
     }
 }

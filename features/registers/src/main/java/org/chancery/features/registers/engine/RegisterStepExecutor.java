@@ -6,12 +6,14 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.cases.ServiceTaskContext;
@@ -23,6 +25,8 @@ import org.chancery.features.registers.RegisterService.Change;
 
 /** Runs one {@link RegisterTask} in its case's transaction, and records exactly one event for it. */
 final class RegisterStepExecutor {
+
+    private static final int CODE_BYTES = 16;
 
     private final RegisterTask task;
     private final ServiceTaskContext context;
@@ -63,6 +67,7 @@ final class RegisterStepExecutor {
                 case FIND -> find();
                 case HOLD -> hold();
                 case RELEASE -> release();
+                case ISSUE -> issue();
                 case CREATE, UPDATE, CORRECT, CLOSE ->
                     write(Change.valueOf(task.operation().name()));
             }
@@ -110,6 +115,25 @@ final class RegisterStepExecutor {
             entries.release(key);
         }
         record(event("entry-released"));
+    }
+
+    private void issue() {
+        EntryVersion entry = latest.filter(found -> !found.closed())
+                .orElseThrow(() -> refuse("absent", rejection("register.absent")));
+        RegisterDeclaration.DocumentType type =
+                task.document().flatMap(declaration::document).orElseThrow(() -> rejection("register.no-right"));
+        DeclarationRepository registers = new DeclarationRepository(context.connection());
+        new IssuedDocumentRepository(context.connection())
+                .insert(new IssuedDocumentRepository.Stored(
+                        Base64.getUrlEncoder().withoutPadding().encodeToString(AesGcm.randomBytes(CODE_BYTES)),
+                        context.caseNumber(),
+                        task.register(),
+                        key,
+                        entry.version(),
+                        type,
+                        registers.definitionId(registers.find(task.register()).orElseThrow()),
+                        factory.today()));
+        record(event("document-issued"));
     }
 
     private void write(Change change) {

@@ -28,6 +28,7 @@ import org.chancery.engine.template.TemplateTask;
  * @param personalValues the same for personal fields
  * @param day the variable with the {@link LocalDate} to read, or from which a write applies
  * @param locks false for a read that may miss a concurrent change
+ * @param document the type of document to issue
  */
 record RegisterTask(
         RegisterOperation operation,
@@ -36,7 +37,8 @@ record RegisterTask(
         Map<String, String> values,
         Map<String, String> personalValues,
         Optional<String> day,
-        boolean locks)
+        boolean locks,
+        Optional<String> document)
         implements TemplateTask {
 
     private static final String MAPPINGS = "(?s).{1,4000}";
@@ -49,6 +51,7 @@ record RegisterTask(
     private static final Property VALID_FROM = Property.optional("validFrom", TemplateProperties.VARIABLE);
     private static final Property LOCK =
             Property.optional("lockEntry", "true|false").withChoices("yesOrNo");
+    private static final Property DOCUMENT = Property.required("documentType", TemplateProperties.CODE);
 
     static final List<TaskTemplate> TEMPLATES = List.of(
             template(RegisterOperation.FIND, VALUES, PERSONAL, VALID_ON, LOCK),
@@ -57,7 +60,8 @@ record RegisterTask(
             template(RegisterOperation.CORRECT, VALUES, PERSONAL),
             template(RegisterOperation.CLOSE, VALID_FROM),
             template(RegisterOperation.HOLD),
-            template(RegisterOperation.RELEASE));
+            template(RegisterOperation.RELEASE),
+            template(RegisterOperation.ISSUE, DOCUMENT));
 
     private static TaskTemplate template(RegisterOperation operation, Property... more) {
         return new TaskTemplate(
@@ -71,7 +75,8 @@ record RegisterTask(
                         parseMappings(task, VALUES),
                         parseMappings(task, PERSONAL),
                         task.find(VALID_ON).or(() -> task.find(VALID_FROM)),
-                        !task.find(LOCK).equals(Optional.of("false"))));
+                        !task.find(LOCK).equals(Optional.of("false")),
+                        task.find(DOCUMENT)));
     }
 
     /** Parses {@code target=source, name}. */

@@ -12,6 +12,7 @@ import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.scenario.ScenarioExtension;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
+import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.features.registers.RegisterService;
@@ -37,6 +38,7 @@ public final class RegistersModule
         DefaultRegisterLoadService loads = new DefaultRegisterLoadService(c);
         c.services().register(RegisterService.class, new DefaultRegisterService(c, map));
         c.services().register(RegisterLoadService.class, loads);
+        c.services().register(IssuedDocumentService.class, new DefaultIssuedDocumentService(c));
         c.leaderTasks().addAll(List.of(loads::resume, map::recordRoots));
         c.stopActions().addAll(List.of(loads::close, map::close));
     }

@@ -20,6 +20,7 @@ create table CH_REGISTER_ENTRY (
     KEY_ varchar(768) not null,
     VERSION_ integer not null,
     VALID_FROM_ bigint not null,
+    CLOSED_ integer not null,
     RECORDED_AT_ bigint not null,
     SOURCE_ varchar(64) not null,
     DOCUMENT_ varchar(20000) not null,
@@ -76,3 +77,17 @@ create table CH_STATE_ROOT (
     AT_ bigint not null,
     primary key (ID_)
 );
+
+-- KEY_ is plain text here.
+create table CH_ISSUED_DOCUMENT (
+    CODE_ varchar(32) not null,
+    CASE_ varchar(64) not null,
+    REGISTER_ varchar(64) not null,
+    KEY_ varchar(255) not null,
+    VERSION_ integer not null,
+    TYPE_ varchar(20000) not null,
+    DEFINITION_ varchar(255) not null,
+    ISSUED_ON_ bigint not null,
+    primary key (CODE_)
+);
+create index CH_ISSUED_DOCUMENT_CASE on CH_ISSUED_DOCUMENT (CASE_);

@@ -1,0 +1,113 @@
+package org.chancery.features.registers.engine;
+
+import java.sql.Connection;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.features.registers.IssuedDocumentService;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.engine.IssuedDocumentRepository.Stored;
+
+/** Fills documents from their register, and compares them with what it says today. */
+record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocumentService {
+
+    @Override
+    public List<IssuedDocument> list(Actor actor, String caseNumber) {
+        return context.transactions()
+                .run(connection -> new IssuedDocumentRepository(connection)
+                        .findByCase(caseNumber).stream()
+                                .filter(stored -> mayRead(connection, actor, stored))
+                                .map(stored -> fill(connection, stored, List.of()))
+                                .toList());
+    }
+
+    @Override
+    public IssuedDocument get(Actor actor, String code) {
+        return context.transactions()
+                .run(connection -> new IssuedDocumentRepository(connection)
+                        .find(code)
+                        .filter(stored -> mayRead(connection, actor, stored))
+                        .map(stored -> fill(connection, stored, stored.type().fields())))
+                .orElseThrow(() -> new EngineException.NotFound("document", ""));
+    }
+
+    @Override
+    public Optional<IssuedDocument> check(String code) {
+        return Optional.of(code)
+                .filter(text -> text.matches("[\\w-]{22}"))
+                .flatMap(wellFormed -> context.transactions()
+                        .run(connection -> new IssuedDocumentRepository(connection)
+                                .find(wellFormed)
+                                .map(stored ->
+                                        fill(connection, stored, stored.type().disclose()))));
+    }
+
+    private static boolean mayRead(Connection connection, Actor actor, Stored stored) {
+        return declared(connection, stored).isCustodian(actor)
+                || new CaseRepository(connection)
+                        .findByNumber(stored.caseNumber())
+                        .filter(found -> found.applicant().equals(actor.personId()))
+                        .isPresent();
+    }
+
+    private static DeclarationRepository.Declared declared(Connection connection, Stored stored) {
+        return new DeclarationRepository(connection).find(stored.register()).orElseThrow();
+    }
+
+    private IssuedDocument fill(Connection connection, Stored stored, List<String> fields) {
+        RegisterDeclaration declaration = declared(connection, stored).declaration();
+        EntryRepository entries = new EntryRepository(connection, stored.register());
+        EntryVersion entry =
+                entries.history(stored.key(), stored.version() + 1, 1).getFirst();
+        return new IssuedDocument(
+                stored.code(),
+                stored.type().name(),
+                stored.definitionId(),
+                declaration.custodian(),
+                stored.issuedOn(),
+                validity(entries, stored, entry),
+                fields.stream()
+                        .filter(key -> entry.values().containsKey(key)
+                                || entry.personal().containsKey(key))
+                        .map(key -> new Field(
+                                key, declaration.field(key).orElseThrow().label(), entry.read(key)))
+                        .toList());
+    }
+
+    private Validity validity(EntryRepository entries, Stored stored, EntryVersion issued) {
+        LocalDate today =
+                LocalDate.ofInstant(context.clock().instant(), context.config().zone());
+        if (today.isBefore(issued.validFrom())) {
+            return Validity.NOT_YET_VALID;
+        }
+        EntryVersion current =
+                entries.find(stored.key(), today, Optional.empty()).orElseThrow();
+        if (entries.wasClosed(stored.key(), issued.version(), current.version())) {
+            return Validity.REVOKED;
+        }
+        if (stored.type().fields().stream().anyMatch(field -> differs(field, issued, current))) {
+            return Validity.SUPERSEDED;
+        }
+        return issued.values().get(stored.type().validUntil()) instanceof LocalDate last && today.isAfter(last)
+                ? Validity.EXPIRED
+                : Validity.VALID;
+    }
+
+    /** Writing a personal value again changes its commitment, so only then are the values compared. */
+    private static boolean differs(String field, EntryVersion issued, EntryVersion current) {
+        if (commitment(issued, field).equals(commitment(current, field))) {
+            return !Objects.equals(issued.values().get(field), current.values().get(field));
+        }
+        return issued.read(field).isEmpty() || !issued.read(field).equals(current.read(field));
+    }
+
+    private static Optional<String> commitment(EntryVersion entry, String field) {
+        return Optional.ofNullable(entry.personal().get(field)).map(PersonalValue.Encrypted::commitment);
+    }
+}

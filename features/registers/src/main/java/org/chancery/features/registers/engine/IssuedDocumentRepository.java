@@ -1,0 +1,66 @@
+package org.chancery.features.registers.engine;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.registers.RegisterDeclaration.DocumentType;
+
+/** Accesses issued documents. They hold no values, only a reference to a version of an entry. */
+record IssuedDocumentRepository(Connection connection) {
+
+    /** @param type as declared on the day of issue, so that a later release cannot disclose more */
+    record Stored(
+            String code,
+            String caseNumber,
+            String register,
+            String key,
+            int version,
+            DocumentType type,
+            String definitionId,
+            LocalDate issuedOn) {}
+
+    void insert(Stored document) {
+        Jdbc.update(
+                connection,
+                "insert into CH_ISSUED_DOCUMENT (CODE_, CASE_, REGISTER_, KEY_, VERSION_, TYPE_, DEFINITION_, ISSUED_ON_)"
+                        + " values (?, ?, ?, ?, ?, ?, ?, ?)",
+                document.code(),
+                document.caseNumber(),
+                document.register(),
+                document.key(),
+                document.version(),
+                JsonCodec.write(document.type()),
+                document.definitionId(),
+                document.issuedOn().toEpochDay());
+    }
+
+    Optional<Stored> find(String code) {
+        return Jdbc.first(
+                connection, "select * from CH_ISSUED_DOCUMENT where CODE_ = ?", IssuedDocumentRepository::read, code);
+    }
+
+    List<Stored> findByCase(String caseNumber) {
+        return Jdbc.query(
+                connection,
+                "select * from CH_ISSUED_DOCUMENT where CASE_ = ? order by ISSUED_ON_, VERSION_, TYPE_, CODE_ limit 100",
+                IssuedDocumentRepository::read,
+                caseNumber);
+    }
+
+    private static Stored read(ResultSet row) throws SQLException {
+        return new Stored(
+                row.getString("CODE_"),
+                row.getString("CASE_"),
+                row.getString("REGISTER_"),
+                row.getString("KEY_"),
+                row.getInt("VERSION_"),
+                JsonCodec.read(row.getString("TYPE_"), DocumentType.class),
+                row.getString("DEFINITION_"),
+                LocalDate.ofEpochDay(row.getLong("ISSUED_ON_")));
+    }
+}
