@@ -77,7 +77,7 @@ public final class CaseStarter {
         this.keys = keys;
         this.caseKeys = new CaseKeyProvider(keys);
         this.input = input;
-        this.duplicates = new DuplicateSubmissionFinder(transactions, models, keys, input);
+        this.duplicates = new DuplicateSubmissionFinder(transactions, models, keys, input.withoutLookups());
         this.numbers = new CaseNumberGenerator(clock, ShardIdScheme.caseNumberSuffix(shard.name()));
         this.shard = shard;
         this.clock = clock;

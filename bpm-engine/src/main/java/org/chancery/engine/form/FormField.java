@@ -25,6 +25,7 @@ import org.chancery.engine.value.ValueKind;
  * @param title whether the value is the case title
  * @param result whether the value is a department's decision, visible to everyone working on the case
  * @param check name of the validator that the value must pass
+ * @param lookup the list in which the value must be a key
  * @param options the allowed values of a choice; empty if the schema does not restrict them
  * @param limits the schema's constraints
  * @param items for a list, the fields of each entry
@@ -39,6 +40,7 @@ public record FormField(
         boolean title,
         boolean result,
         Optional<String> check,
+        Optional<Lookup> lookup,
         Set<String> options,
         Constraints limits,
         List<FormField> items) {
@@ -80,6 +82,13 @@ public record FormField(
         }
     }
 
+    /**
+     * A list that a {@link LookupExtension} keeps.
+     *
+     * @param prefill by field of the form, the column of the chosen entry that a screen copies into it
+     */
+    public record Lookup(String source, Map<String, String> prefill) {}
+
     /** A condition on a choice in the same form, e.g. {@code decision=refuse}. */
     public record ChoiceCondition(String key, String option) {}
 
@@ -118,7 +127,19 @@ public record FormField(
                 "",
                 List.of());
         return new FormField(
-                key, Kind.TEXT, key, false, "", true, false, true, Optional.empty(), Set.of(), none, List.of());
+                key,
+                Kind.TEXT,
+                key,
+                false,
+                "",
+                true,
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Set.of(),
+                none,
+                List.of());
     }
 
     public FormField {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
@@ -64,8 +65,22 @@ public final class FormInputValidator {
 
     private final Map<String, FieldValidator> validators;
 
+    private final BiPredicate<String, String> lookups;
+
+    /** Creates a validator that accepts any value for a {@linkplain FormField#lookup lookup}. */
     public FormInputValidator(Map<String, FieldValidator> validators) {
+        this(validators, (source, key) -> true);
+    }
+
+    /** @param lookups tests whether a source has a key */
+    public FormInputValidator(Map<String, FieldValidator> validators, BiPredicate<String, String> lookups) {
         this.validators = Map.copyOf(validators);
+        this.lookups = lookups;
+    }
+
+    /** Returns a validator for input that was accepted earlier, when the lists may have been different. */
+    public FormInputValidator withoutLookups() {
+        return new FormInputValidator(validators);
     }
 
     /**
@@ -252,9 +267,15 @@ public final class FormInputValidator {
             return reject(
                     problems, problem(name, constraints.format().equals("email") ? "field.email" : "field.phone"));
         }
-        return field.check().isPresent()
+        Optional<Object> value = field.check().isPresent()
                 ? applyValidator(field.check().get(), name, text, problems)
                 : Optional.of(text);
+        return field.lookup().isEmpty()
+                ? value
+                : value.map(key -> key.toString().strip())
+                        .flatMap(key -> lookups.test(field.lookup().get().source(), key)
+                                ? Optional.of(key)
+                                : reject(problems, problem(name, "field.lookup")));
     }
 
     private Optional<Object> applyValidator(String validatorName, String name, String text, List<Problem> problems) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.re2j.PatternSyntaxException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.chancery.engine.EngineException;
@@ -115,6 +117,7 @@ public record FormSchema(String id, List<FormField> fields) {
             }
         }
         validateRequiredIf(fields);
+        validatePrefill(fields, keys);
         return new FormSchema(id, fields);
     }
 
@@ -201,9 +204,49 @@ public record FormSchema(String id, List<FormField> fields) {
                 title,
                 properties.path("result").asBoolean(false),
                 check,
+                parseLookup(key, kind, properties),
                 parseOptions(component),
                 parseConstraints(key, component, parseRequiredIf(key, properties), parseHiddenIf(key, path)),
                 items);
+    }
+
+    private static Optional<FormField.Lookup> parseLookup(String key, FormField.Kind kind, JsonNode properties)
+            throws MalformedException {
+        String source = properties.path("lookup").asText("").strip();
+        String mappings = properties.path("prefill").asText("").strip();
+        if (source.isEmpty() && mappings.isEmpty()) {
+            return Optional.empty();
+        }
+        if (source.isEmpty() || kind != FormField.Kind.TEXT) {
+            throw new MalformedException("form.lookup", key);
+        }
+        Map<String, String> prefill = new TreeMap<>();
+        for (String mapping : mappings.isEmpty() ? new String[0] : mappings.split(",")) {
+            String[] sides = mapping.split("=", 2);
+            prefill.put(sides[0].strip(), sides[sides.length - 1].strip());
+        }
+        return Optional.of(new FormField.Lookup(source, Collections.unmodifiableMap(prefill)));
+    }
+
+    /** Checks that a lookup fills only other fields of its form, and none from inside a list. */
+    private static void validatePrefill(List<FormField> fields, Set<String> targets) throws MalformedException {
+        for (FormField field : fields) {
+            Set<String> filled =
+                    field.lookup().map(lookup -> lookup.prefill().keySet()).orElse(Set.of());
+            if (!targets.containsAll(filled) || filled.contains(field.key())) {
+                throw new MalformedException("form.lookup", field.key());
+            }
+            validatePrefill(field.items(), Set.of());
+        }
+    }
+
+    /** Returns the fields, including those nested in lists. */
+    public Stream<FormField> allFields() {
+        return flatten(fields);
+    }
+
+    private static Stream<FormField> flatten(List<FormField> fields) {
+        return fields.stream().flatMap(field -> Stream.concat(Stream.of(field), flatten(field.items())));
     }
 
     private static void requireAllPublic(List<FormField> items) throws MalformedException {

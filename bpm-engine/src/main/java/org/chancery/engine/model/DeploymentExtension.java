@@ -7,6 +7,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.FieldValidator;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.template.TemplateTask;
 
 /** A module that checks its declarations and tasks in a pack, and stores what a deployed pack declares. */
@@ -21,9 +22,15 @@ public interface DeploymentExtension extends EngineModule {
     /**
      * @param processes the keys of its executable processes, the main one first
      * @param tasks its correctly configured template tasks
+     * @param forms by form key
      * @param fieldChecks the validators that fields may name
      */
-    record Pack(ModelFiles files, List<String> processes, List<Task> tasks, Map<String, FieldValidator> fieldChecks) {}
+    record Pack(
+            ModelFiles files,
+            List<String> processes,
+            List<Task> tasks,
+            Map<String, FormSchema> forms,
+            Map<String, FieldValidator> fieldChecks) {}
 
     /** @param sharded whether the process has a jurisdiction, so that its cases may run outside the main shard */
     record Task(String file, String process, String element, TemplateTask template, boolean sharded) {}

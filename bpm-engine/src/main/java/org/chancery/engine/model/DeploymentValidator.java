@@ -119,6 +119,7 @@ final class DeploymentValidator {
                         .sorted(Comparator.comparing(key -> !key.equals(main)))
                         .toList(),
                 files.executableProcesses().flatMap(TemplateRule::findTasks).toList(),
+                files.forms(),
                 fieldChecks);
     }
 

@@ -9,14 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.FieldValidator;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.conformance.SchemaLocationGuard;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.form.LookupExtension;
 import org.operaton.bpm.model.xml.ModelParseException;
 
 /**
@@ -147,7 +148,11 @@ public final class ModelRuleChecker {
                     .map(FormField::key)
                     .forEach(personal::add);
             findings.addAll(subjects.check(name, form));
-            allFields(form.fields())
+            form.allFields()
+                    .filter(field -> field.lookup().isPresent()
+                            && EngineModules.implementing(LookupExtension.class).isEmpty())
+                    .forEach(field -> findings.add(new Finding(name, field.key(), "form.lookup-module", Map.of())));
+            form.allFields()
                     .filter(field -> field.check().isPresent()
                             && !fieldChecks.containsKey(field.check().get()))
                     .forEach(field -> findings.add(new Finding(
@@ -158,11 +163,6 @@ public final class ModelRuleChecker {
         } catch (FormSchema.MalformedException e) {
             findings.add(new Finding(name, "", e.code(), e.details()));
         }
-    }
-
-    /** Returns the fields, including those nested in lists. */
-    private static Stream<FormField> allFields(List<FormField> fields) {
-        return fields.stream().flatMap(field -> Stream.concat(Stream.of(field), allFields(field.items())));
     }
 
     private static String suffix(String name) {

@@ -57,6 +57,7 @@ import org.chancery.engine.erasure.DefaultErasureService;
 import org.chancery.engine.erasure.ErasureCertificateFinder;
 import org.chancery.engine.flow.ControlFlowPlugin;
 import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.form.LookupExtension;
 import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.CaseSearchIndexer;
@@ -269,7 +270,8 @@ public final class EngineBootstrap {
         TransactionRunner transactions = new TransactionRunner(configuration);
         DefaultModelService models = new DefaultModelService(engine, transactions);
         ScheduledDeployer deployer = new ScheduledDeployer(config, shard, ledger, engine, transactions, models);
-        FormInputValidator input = new FormInputValidator(config.checks());
+        FormInputValidator input =
+                new FormInputValidator(config.checks(), (source, key) -> isListed(transactions, source, key));
         CaseAccessPolicy rights = new CaseAccessPolicy(engine.getTaskService(), models.files());
         CaseStarter starter = new CaseStarter(
                 transactions,
@@ -355,6 +357,12 @@ public final class EngineBootstrap {
                 // new models may call handlers that nodes on the previous release do not have
                 () -> upgrades.whenLatestActive(() -> deployServices(deployer, transactions)),
                 models);
+    }
+
+    private boolean isListed(TransactionRunner transactions, String source, String key) {
+        return (shard.isMain() ? transactions : shard.replicas().main().transactions())
+                .run(main -> EngineModules.implementing(LookupExtension.class).stream()
+                        .anyMatch(module -> module.contains(main, source, key)));
     }
 
     private void registerCasework(ModuleContext c, CaseAccessPolicy rights, CachePrefetcher prefetcher) {

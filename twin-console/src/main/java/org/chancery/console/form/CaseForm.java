@@ -46,6 +46,7 @@ public class CaseForm extends Component {
 
     public CaseForm() {
         addAttachListener(attached -> BundledScripts.FORM.load(attached.getUI()));
+        FormLookupConnector.connect(this);
     }
 
     /** A validation error: the field's key, its label and the message. */

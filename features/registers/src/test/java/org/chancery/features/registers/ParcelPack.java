@@ -74,6 +74,15 @@ public final class ParcelPack {
                         "{\"process\":\"create\"}"));
     }
 
+    /** Returns another pack, whose process {@code visit} has these further properties on its field {@code parcel}. */
+    static ModelFiles withLookup(String properties) {
+        String form = APPLICATION
+                .replaceFirst("\"privacy\"", properties + ",$0")
+                .replaceAll("\"key\":(\"\\w+\")", "$0,\"id\":$1,\"label\":$1");
+        return withProcesses(process("visit", false))
+                .with(Map.of("apply.form", form.replaceFirst("\\{", "{\"type\":\"default\",")));
+    }
+
     /** Returns a pack without a declaration. */
     static ModelFiles withProcesses(String... processes) {
         String bpmn = """

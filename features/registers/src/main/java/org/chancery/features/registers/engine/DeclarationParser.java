@@ -150,6 +150,7 @@ final class DeclarationParser {
                     field.key());
             require(
                     !field.readOnly()
+                            && field.lookup().isEmpty()
                             && field.limits().hiddenIf().isEmpty()
                             && field.limits().requiredIf().isEmpty(),
                     "declaration.conditional",

@@ -78,7 +78,36 @@ final class RegisterDeployer {
                 checkTask(task, step);
             }
         }
+        pack.forms()
+                .forEach((key, form) -> form.allFields()
+                        .forEach(field ->
+                                field.lookup().ifPresent(lookup -> checkLookup(key + ".form", field, lookup))));
         return findings;
+    }
+
+    /** Finds a register as it will be after this deployment. */
+    private Optional<Declared> find(String register) {
+        return Optional.ofNullable(declared.get(register))
+                .or(() -> deployed.find(register).filter(any -> !removed().contains(register)));
+    }
+
+    private void checkLookup(String file, FormField field, FormField.Lookup lookup) {
+        BiConsumer<String, String> report = (code, name) ->
+                findings.add(new Finding(file, field.key(), code, Map.of("register", lookup.source(), "name", name)));
+        Optional<Declared> register = find(lookup.source());
+        if (register.isEmpty()) {
+            report.accept("entry-task.unknown-register", "");
+        } else if (pack.processes().stream().noneMatch(key -> register.get().allows(key, RegisterOperation.FIND))) {
+            report.accept("entry-task.no-right", String.join(", ", pack.processes()));
+        } else {
+            lookup.prefill().values().stream()
+                    .filter(name -> register.get()
+                            .declaration()
+                            .field(name)
+                            .map(FormField::personal)
+                            .orElse(true))
+                    .forEach(name -> report.accept("lookup.field", name));
+        }
     }
 
     /** Returns the registers that the pack owns, but no longer declares. */
@@ -93,9 +122,7 @@ final class RegisterDeployer {
     private void checkTask(Task task, RegisterTask step) {
         BiConsumer<String, String> report = (code, name) -> findings.add(
                 new Finding(task.file(), task.element(), code, Map.of("register", step.register(), "name", name)));
-        Optional<Declared> register = Optional.ofNullable(declared.get(step.register()))
-                .or(() ->
-                        deployed.find(step.register()).filter(any -> !removed().contains(step.register())));
+        Optional<Declared> register = find(step.register());
         if (register.isEmpty()) {
             report.accept("entry-task.unknown-register", "");
             return;

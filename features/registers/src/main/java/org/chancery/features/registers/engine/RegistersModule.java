@@ -1,9 +1,13 @@
 package org.chancery.features.registers.engine;
 
 import java.sql.Connection;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.form.LookupExtension;
+import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.model.DeploymentExtension;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
@@ -18,10 +22,16 @@ import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.conformance.RegisterConformance;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** Connects registers to the engine. */
 public final class RegistersModule
-        implements ServiceExtension, DeploymentExtension, TemplateExtension, CaseExtension, ScenarioExtension {
+        implements ServiceExtension,
+                DeploymentExtension,
+                TemplateExtension,
+                CaseExtension,
+                ScenarioExtension,
+                LookupExtension {
 
     @Override
     public String id() {
@@ -66,6 +76,15 @@ public final class RegistersModule
     @Override
     public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
         EntryRepository.releaseAll(connection, ended.number());
+    }
+
+    @Override
+    public boolean contains(Connection main, String register, String key) {
+        LocalDate today = LocalDate.ofInstant(ClockUtil.getCurrentTime().toInstant(), OfficeZone.current());
+        return new EntryRepository(main, register)
+                .find(key, today, Optional.empty())
+                .filter(entry -> !entry.closed())
+                .isPresent();
     }
 
     @Override

@@ -1,0 +1,55 @@
+package org.chancery.features.registers.lookup;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.console.form.SuggestionProvider;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterService;
+import org.chancery.features.registers.RegisterService.Entry;
+import org.springframework.stereotype.Component;
+
+/** Suggests the entries that apply today and that the user may read, by their key or an indexed field. */
+@Component
+record RegisterSuggestionProvider(Engine engine) implements SuggestionProvider {
+
+    private static final int MAX_SUGGESTIONS = 20;
+
+    @Override
+    public List<Suggestion> suggest(Actor user, String register, String prefix) {
+        RegisterService registers = engine.service(RegisterService.class);
+        try {
+            RegisterDeclaration declaration = registers.get(user, register).declaration();
+            return Stream.concat(Stream.of(declaration.key()), declaration.indexes().stream())
+                    .flatMap(field -> registers.search(user, register, field, prefix, "").entries().stream())
+                    .map(Entry::key)
+                    .distinct()
+                    .flatMap(key -> registers.find(user, register, key, Optional.empty(), Optional.empty()).stream())
+                    .filter(entry -> !entry.closed())
+                    .limit(MAX_SUGGESTIONS)
+                    .map(entry -> toSuggestion(declaration, entry))
+                    .toList();
+        } catch (EngineException.NotFound closedToThisUser) {
+            return List.of();
+        }
+    }
+
+    private static Suggestion toSuggestion(RegisterDeclaration declaration, Entry entry) {
+        Map<String, Object> columns = new HashMap<>(entry.values());
+        columns.keySet().removeIf(key -> declaration.field(key).orElseThrow().personal());
+        String description = declaration.indexes().stream()
+                .map(columns::get)
+                .filter(Objects::nonNull)
+                .map(CaseValues::toText)
+                .collect(Collectors.joining(" · "));
+        return new Suggestion(entry.key(), description, columns);
+    }
+}

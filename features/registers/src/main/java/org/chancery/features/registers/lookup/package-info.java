@@ -1,0 +1,2 @@
+/** Offers the entries of registers in forms. */
+package org.chancery.features.registers.lookup;

@@ -1,0 +1,59 @@
+package org.chancery.console.form;
+
+import com.vaadin.flow.dom.Element;
+import com.vaadin.flow.server.VaadinServlet;
+import java.util.List;
+import java.util.Map;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.value.CaseValueCodec;
+import org.springframework.web.context.support.WebApplicationContextUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Answers the requests of {@code lookup.js}, which offers choices while the user types into a form. */
+final class FormLookupConnector {
+
+    private static final String SOURCE = "event.detail.source";
+    private static final String TEXT = "event.detail.text";
+    private static final int MAX_LENGTH = 200;
+    private static final int PAUSE_MILLIS = 250;
+
+    private FormLookupConnector() {}
+
+    static void connect(CaseForm form) {
+        form.addAttachListener(attached -> attached.getUI().getPage().addJavaScript("context://console/lookup.js"));
+        form.getElement()
+                .addEventListener("form-lookup", event -> answer(form.getElement(), event.getEventData()))
+                .addEventData(SOURCE)
+                .addEventData(TEXT)
+                .debounce(PAUSE_MILLIS);
+    }
+
+    private static void answer(Element form, JsonNode request) {
+        String source = request.path(SOURCE).asString("");
+        String text = request.path(TEXT).asString("");
+        List<Map<String, Object>> choices =
+                source.length() + text.length() > MAX_LENGTH ? List.of() : suggest(source, text);
+        form.executeJs(
+                "window.chanceryLookup(this, $0)",
+                JsonMapper.shared().writeValueAsString(Map.of("source", source, "text", text, "choices", choices)));
+    }
+
+    private static List<Map<String, Object>> suggest(String source, String text) {
+        try {
+            return WebApplicationContextUtils.getRequiredWebApplicationContext(
+                            VaadinServlet.getCurrent().getServletContext())
+                    .getBeanProvider(SuggestionProvider.class)
+                    .stream()
+                    .flatMap(provider -> provider.suggest(CurrentUser.actor(), source, text).stream())
+                    .map(choice -> Map.of(
+                            "key", choice.key(),
+                            "description", choice.description(),
+                            "columns", CaseValueCodec.toPlain(choice.columns())))
+                    .toList();
+        } catch (EngineException unavailable) {
+            return List.of(); // the user can still type the key, and submitting reports the outage
+        }
+    }
+}

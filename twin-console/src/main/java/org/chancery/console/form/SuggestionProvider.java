@@ -1,0 +1,19 @@
+package org.chancery.console.form;
+
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.Actor;
+
+/** Supplies the choices of form fields that have a {@code lookup}. A feature implements it as a Spring bean. */
+public interface SuggestionProvider {
+
+    /**
+     * Returns a few entries that the user may see.
+     *
+     * @param prefix what the user has typed so far; may be empty
+     */
+    List<Suggestion> suggest(Actor user, String source, String prefix);
+
+    /** @param columns the case values that the form may copy into other fields */
+    record Suggestion(String key, String description, Map<String, Object> columns) {}
+}

@@ -1,0 +1,50 @@
+// Offers choices for form fields with a `lookup`, and copies the chosen entry into the fields of its `prefill`.
+// FormLookupConnector answers the requests.
+(() => {
+  if (window.chanceryLookup) return;
+
+  /** The lookup field that each form last asked about, and whether the user has changed it. */
+  const requests = new WeakMap();
+
+  function ask({ type, target: input }) {
+    const host = input.closest?.('chancery-form');
+    if (!host?.form || input.readOnly) return;
+    const field = host.fields().find(({ id, properties }) => properties?.lookup && new RegExp(`-${CSS.escape(id)}(_\\d+)*$`).test(input.id));
+    if (!field) return;
+    const earlier = requests.get(host);
+    requests.set(host, { input, field, typed: type === 'input' || (earlier?.input === input && earlier.typed) });
+    const detail = { source: field.properties.lookup.trim(), text: input.value };
+    host.dispatchEvent(new CustomEvent('form-lookup', { detail }));
+  }
+
+  function offer(host, input, choices) {
+    const list = host.querySelector(':scope > datalist') ?? host.appendChild(document.createElement('datalist'));
+    list.id = `choices-${input.id}`;
+    list.replaceChildren(...choices.map(({ key, description }) => new Option(description, key)));
+    input.setAttribute('list', list.id);
+    input.autocomplete = 'off';
+  }
+
+  function prefill(host, field, columns) {
+    const data = { ...host.form._getState().data };
+    for (const mapping of field.properties.prefill.split(',')) {
+      const [target, column = target] = mapping.split('=').map((name) => name.trim());
+      data[target] = columns[column] ?? null;
+    }
+    host.form._setState({ data });
+  }
+
+  /** @param {string} answer JSON of {source, text, choices} */
+  window.chanceryLookup = (host, answer) => {
+    const { source, text, choices } = JSON.parse(answer);
+    const request = requests.get(host);
+    if (!host.form || request?.input.value !== text || request.field.properties.lookup.trim() !== source) return;
+    offer(host, request.input, choices);
+    const chosen = choices.find(({ key }) => key === text.trim());
+    if (chosen && request.typed && request.field.properties.prefill) prefill(host, request.field, chosen.columns);
+    request.typed = false;
+  };
+
+  document.addEventListener('focusin', ask);
+  document.addEventListener('input', ask);
+})();
