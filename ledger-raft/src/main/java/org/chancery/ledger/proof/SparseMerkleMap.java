@@ -47,6 +47,9 @@ public final class SparseMerkleMap {
     private static final byte LEAF_PREFIX = 0;
     private static final byte INNER_PREFIX = 1;
 
+    /** A page stores a value in at most 65,535 bytes, and a character takes up to three. */
+    private static final int MAX_VALUE_LENGTH = 65_535 / 3;
+
     private final PageStore store;
     private final MessageDigest sha256 = Sha256.newDigest();
 
@@ -75,8 +78,11 @@ public final class SparseMerkleMap {
         return Optional.ofNullable(page(findPage(bytes, false)).entries.get(bytes));
     }
 
-    /** @param value at most 65,535 bytes in UTF-8 */
+    /** @param value 1 to 21,845 characters; ICS-23 cannot prove an empty value */
     public void put(Hash key, String value) {
+        if (value.isEmpty() || value.length() > MAX_VALUE_LENGTH) {
+            throw new IllegalArgumentException("a map value cannot have " + value.length() + " characters");
+        }
         put(key.bytes(), value);
     }
 
