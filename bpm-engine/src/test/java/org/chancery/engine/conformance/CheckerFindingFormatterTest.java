@@ -2,6 +2,7 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.chancery.audit.StructuredMessage.Kind;
 import org.chancery.audit.StructuredMessage.Term;
 import org.chancery.audit.StructuredMessage.Text;
+import org.chancery.testkit.GeneratedPage;
 import org.junit.jupiter.api.Test;
 
 /** Tests that every finding has a message in both languages, with the same placeholders. */
@@ -54,18 +56,31 @@ class CheckerFindingFormatterTest {
                         .isEqualTo(placeholders(english.getProperty(key))));
     }
 
+    /** The findings of features are in the same bundle, because the offline verifiers show them. */
+    private static Stream<Path> featureCheckerSources() throws IOException {
+        try (Stream<Path> features = Files.list(GeneratedPage.repositoryRoot().resolve("features"))) {
+            return features
+                    .map(feature -> feature.resolve(
+                            "src/main/java/org/chancery/features/" + feature.getFileName() + "/conformance"))
+                    .filter(Files::isDirectory)
+                    .flatMap(directory -> Stream.of(directory.toFile().listFiles(File::isFile)))
+                    .map(File::toPath)
+                    .toList()
+                    .stream();
+        }
+    }
+
     /** Every bundle key is a code in the sources, and every finding title has a matching message. */
     @Test
     void everyCodeIsUsed() throws IOException {
         StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.list(SOURCES)) {
+        try (Stream<Path> files = Stream.concat(Files.list(SOURCES), featureCheckerSources())) {
             for (Path file : files.toList()) {
                 sources.append(Files.readString(file));
             }
         }
         Set<String> keys = bundle("en").stringPropertyNames();
-        keys.forEach(
-                key -> assertThat(sources.toString()).as(key).contains('"' + key.replaceFirst("^what\\.", "") + '"'));
+        assertThat(keys).allMatch(key -> sources.indexOf('"' + key.replaceFirst("^what\\.", "") + '"') >= 0);
         assertThat(keys.stream().filter(key -> key.startsWith("what.")).map(key -> key.substring("what.".length())))
                 .as("what another sentence can be about has a sentence of its own")
                 .isNotEmpty()
