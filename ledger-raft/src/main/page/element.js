@@ -16,6 +16,9 @@ import { Titles } from './titles.js';
 import { MESSAGES } from './messages.js';
 
 const MAX_BYTES = 16 * 1024 * 1024;
+const EXTRACT_HEADER = 'chancery extract v1';
+
+const isExtract = (file) => textOf(file.slice(0, EXTRACT_HEADER.length)) === EXTRACT_HEADER;
 
 /** The custom element that verifies receipts and proof pages in the browser. */
 export class ChanceryVerify extends HTMLElement {
@@ -127,6 +130,12 @@ export class ChanceryVerify extends HTMLElement {
     if (!files?.length) return;
     const run = ++this.run;
     await this.ready;
+    const extract = files.find(({ bytes }) => isExtract(bytes));
+    if (extract) {
+      // No other file gets a verdict either, because the extract may revoke it.
+      this.show(run, notice('problem', this.say('extract'), this.say('extract.text')), ...this.about(extract.name));
+      return;
+    }
     const certificate = files.find(({ bytes }) => isCertificate(bytes));
     if (certificate) {
       await this.tellCertificates(run, certificate, files);

@@ -166,6 +166,20 @@ class SupersededReceiptIT {
         }
     }
 
+    @Test
+    void extractIsReferredToTheCommandLineAndNoOtherFileIsCalledValid() throws Exception {
+        String text = receipts.get(4).text();
+        Path receipt = Files.writeString(directory.resolve("granted.receipt"), text);
+        Path extract = Files.writeString(directory.resolve("status.extract"), "chancery extract v1\n{}\n" + text);
+        try (Page screen = browser.newPage("en", "UTC")) {
+            screen.navigate(browser.baseUrl("plain.test") + "en");
+            assertThat(verdict(screen, "status.extract", receipt, extract))
+                    .startsWith("Extracts cannot be checked")
+                    .contains("chancery verify")
+                    .doesNotContain("Valid");
+        }
+    }
+
     /**
      * The command line and the browser must agree on files that are verified together.
      *
