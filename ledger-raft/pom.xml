@@ -66,6 +66,7 @@
             <configuration>
               <includes>
                 <include>org/chancery/ledger/verify/KeyChangeRecordFixture*.class</include>
+                <include>org/chancery/ledger/verify/FakeCosigner.class</include>
                 <include>org/chancery/ledger/PortAllocator.class</include>
                 <include>org/chancery/ledger/raft/backup/BackupKeyFixture.class</include>
                 <include>org/chancery/ledger/*LedgerContractTest.class</include>

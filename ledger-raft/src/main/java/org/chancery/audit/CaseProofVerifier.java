@@ -15,7 +15,7 @@ import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.StrictJson;
 
 /**
- * Verifies a case's receipt or proof page. Immutable and thread-safe.
+ * Verifies a case's receipt or proof page, or an extract. Immutable and thread-safe.
  *
  * <p>For a page it checks every receipt, that all records concern one case, that the files were deployed with its
  * model, and that the template is a known one. A page cannot prove that no record was omitted.
@@ -31,8 +31,11 @@ public final class CaseProofVerifier {
         this.receipts = receipts;
     }
 
-    /** Verifies a {@code .receipt} file or a proof page. */
+    /** Verifies a {@code .receipt} file, a proof page or an extract. */
     public ReceiptVerdict verify(byte[] file) {
+        if (ExtractVerifier.hasHeader(file)) {
+            return new ExtractVerifier(receipts).verify(file);
+        }
         return ProofPageData.isPage(file) ? verifyPage(file) : receipts.verify(file);
     }
 
@@ -42,7 +45,7 @@ public final class CaseProofVerifier {
      * @param others valid receipts; if one shows a later change of the case's status, this receipt or page is revoked
      */
     public ReceiptVerdict verify(byte[] file, List<ReceiptVerdict.Valid> others) {
-        return StatusRevocationChecker.check(verify(file), others);
+        return StatusRevocationChecker.check(verify(file), others, List.of());
     }
 
     private ReceiptVerdict verifyPage(byte[] file) {

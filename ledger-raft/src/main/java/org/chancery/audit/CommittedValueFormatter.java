@@ -134,7 +134,8 @@ record CommittedValueFormatter(VerifierMessages messages, ZoneId zone, Map<Strin
         return title != null ? title : AMOUNT.matcher(text).matches() ? formatNumber(text) : text;
     }
 
-    private String formatJson(String name, Object value) {
+    /** Formats a value that {@link StrictJson} has parsed. */
+    String formatJson(String name, Object value) {
         return switch (value) {
             case Boolean bool -> messages.format(bool ? "value.1" : "value.0");
             case StrictJson.Number number -> formatNumber(number.literal());

@@ -18,21 +18,25 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
     /** A file's name and content. */
     record InputFile(Path name, byte[] bytes) {}
 
-    /** Verifies the files and returns the one to report: a failing one if there is any, otherwise the first. */
-    static FileVerdict of(List<InputFile> files, CaseProofVerifier verifier, WitnessPolicy policy) {
+    /** Verifies the files. The one to report comes first: a failing one if there is any, and an extract last. */
+    static List<FileVerdict> verifyAll(List<InputFile> files, CaseProofVerifier verifier, WitnessPolicy policy) {
         List<ReceiptVerdict> individual = files.stream()
                 .map(file -> requireWitnesses(verifier.verify(file.bytes()), policy))
                 .toList();
         List<ReceiptVerdict.Valid> records =
                 individual.stream().flatMap(FileVerdict::records).toList();
+        List<ExtractVerdict.Status> extracts = individual.stream()
+                .filter(ExtractVerdict.Status.class::isInstance)
+                .map(ExtractVerdict.Status.class::cast)
+                .toList();
         return Stream.iterate(0, i -> i < files.size(), i -> i + 1)
                 .map(i -> new FileVerdict(
                         files.get(i).name(),
                         files.get(i).bytes(),
                         individual.get(i),
-                        StatusRevocationChecker.check(individual.get(i), records)))
-                .min(Comparator.comparingInt(FileVerdict::rank))
-                .orElseThrow();
+                        StatusRevocationChecker.check(individual.get(i), records, extracts)))
+                .sorted(Comparator.comparingInt(FileVerdict::rank))
+                .toList();
     }
 
     /** Every member has the log key, so its signature alone never makes a file valid (I4). */
@@ -56,6 +60,7 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
         return switch (verdict) {
             case ReceiptVerdict.Valid valid -> Stream.of(valid);
             case CaseVerdict.ValidCase page -> page.records().stream();
+            case ExtractVerdict.Proven extract -> Stream.of(extract.root().receipt());
             default -> Stream.empty();
         };
     }
@@ -64,12 +69,13 @@ record FileVerdict(Path name, byte[] bytes, ReceiptVerdict individualVerdict, Re
         return verdict instanceof ReceiptVerdict.Valid
                 || verdict instanceof CaseVerdict.ValidCase
                 || verdict instanceof ReceiptVerdict.Anchored
-                || verdict instanceof ReceiptVerdict.Measured;
+                || verdict instanceof ReceiptVerdict.Measured
+                || verdict instanceof ExtractVerdict.Proven;
     }
 
     private int rank() {
         if (isValid()) {
-            return 2;
+            return verdict instanceof ExtractVerdict ? 3 : 2;
         }
         return verdict instanceof CaseVerdict.Revoked ? 1 : 0;
     }

@@ -7,12 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.ledger.verify.CanonicalParser;
 import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.StrictJson;
 
 /**
- * Checks whether other proven records supersede the status in a receipt. A receipt alone cannot prove that nothing
+ * Checks whether other proven records or status extracts supersede the status in a receipt. A receipt alone cannot prove that nothing
  * followed, so without other records the verdict applies as of its checkpoint.
  */
 final class StatusRevocationChecker {
@@ -21,33 +22,76 @@ final class StatusRevocationChecker {
 
     private StatusRevocationChecker() {}
 
-    private record CaseStatus(String subject, String status, Instant at, long index) {}
+    record CaseStatus(String subject, String status, Instant at, long index) {}
+
+    /** The statuses that a file states, and the record that has them. */
+    private record StatedStatuses(ReceiptVerdict.Valid receipt, Collection<CaseStatus> statuses) {}
 
     /**
      * Revises a verdict given other records. A valid receipt is revoked if any case whose status it states now has
-     * another status. A proof page is revoked if its case's status differs from the last one on the page.
+     * another status. A proof page is revoked if its case's status differs from the last one on the page. A status
+     * extract is rejected if it contradicts a record that it covers.
      *
      * @param others valid receipts of any case, in any order; may include the one being checked
+     * @param extracts valid status extracts of any case
      */
-    static ReceiptVerdict check(ReceiptVerdict verdict, List<ReceiptVerdict.Valid> others) {
+    static ReceiptVerdict check(
+            ReceiptVerdict verdict, List<ReceiptVerdict.Valid> others, List<ExtractVerdict.Status> extracts) {
+        if (verdict instanceof ExtractVerdict.Status extract) {
+            return others.stream().anyMatch(other -> contradicts(extract, other))
+                    ? ExtractVerdict.Rejected.CONTRADICTED
+                    : extract;
+        }
+        return findStated(verdict)
+                .flatMap(stated -> findSuperseding(stated.receipt(), stated.statuses(), others, extracts))
+                .orElse(verdict);
+    }
+
+    /** Returns whether the extract shows that the status which a receipt or page states of its case still applied. */
+    static boolean confirms(ExtractVerdict.Status extract, ReceiptVerdict verdict) {
+        return findStated(verdict).filter(stated -> covers(extract, stated.receipt())).stream()
+                .flatMap(stated -> stated.statuses().stream())
+                .anyMatch(own -> own.subject().equals(extract.subject())
+                        && extract.last().map(CaseStatus::status).equals(Optional.of(own.status())));
+    }
+
+    private static boolean contradicts(ExtractVerdict.Status extract, ReceiptVerdict.Valid record) {
+        return covers(extract, record)
+                && statusesOf(extract.subject(), record).stream()
+                        .anyMatch(proven -> extract.last()
+                                .filter(last -> last.index() > proven.index() || last.equals(proven))
+                                .isEmpty());
+    }
+
+    private static boolean covers(ExtractVerdict.Status extract, ReceiptVerdict.Valid record) {
+        return extract.root().receipt().origin().equals(record.origin())
+                && record.index() < extract.root().size();
+    }
+
+    private static Optional<StatedStatuses> findStated(ReceiptVerdict verdict) {
         return switch (verdict) {
-            case ReceiptVerdict.Valid receipt ->
-                findSuperseding(receipt, statuses(receipt), others).orElse(receipt);
+            case ReceiptVerdict.Valid receipt -> Optional.of(new StatedStatuses(receipt, statuses(receipt)));
             case CaseVerdict.ValidCase page ->
                 page.records().reversed().stream()
-                        .filter(record -> !statusesOf(page.subject(), record).isEmpty())
-                        .findFirst()
-                        .flatMap(last -> findSuperseding(last, statusesOf(page.subject(), last), others))
-                        .orElse(page);
-            default -> verdict;
+                        .map(record -> new StatedStatuses(record, statusesOf(page.subject(), record)))
+                        .filter(stated -> !stated.statuses().isEmpty())
+                        .findFirst();
+            default -> Optional.empty();
         };
     }
 
     private static Optional<ReceiptVerdict> findSuperseding(
-            ReceiptVerdict.Valid receipt, Collection<CaseStatus> statuses, List<ReceiptVerdict.Valid> others) {
-        List<CaseStatus> later = others.stream()
-                .filter(other -> other.origin().equals(receipt.origin()))
-                .flatMap(other -> statuses(other).stream())
+            ReceiptVerdict.Valid receipt,
+            Collection<CaseStatus> statuses,
+            List<ReceiptVerdict.Valid> others,
+            List<ExtractVerdict.Status> extracts) {
+        List<CaseStatus> later = Stream.concat(
+                        others.stream()
+                                .filter(other -> other.origin().equals(receipt.origin()))
+                                .flatMap(other -> statuses(other).stream()),
+                        extracts.stream()
+                                .filter(extract -> covers(extract, receipt))
+                                .flatMap(extract -> extract.last().stream()))
                 .filter(other -> other.index() > receipt.index())
                 .toList();
         return statuses.stream()

@@ -75,6 +75,11 @@ final class VerifierMessages {
         return label("ground.", code);
     }
 
+    /** Returns the name of a case's status, or the code if it is unknown. */
+    String status(String code) {
+        return label("status.", code);
+    }
+
     private String label(String prefix, String code) {
         return bundle.containsKey(prefix + code) ? bundle.getString(prefix + code) : code;
     }
@@ -126,8 +131,11 @@ final class VerifierMessages {
                 format("valid", formatTime(entry.anchor().asOf())) + "\n" + reading(reading) + "\n"
                         + describeAnchored(entry);
             case CaseVerdict.Revoked revoked ->
-                format("revoked", label("status.", revoked.status()), formatTime(revoked.since())) + "\n"
+                format("revoked", status(revoked.status()), formatTime(revoked.since())) + "\n"
                         + format("revoked.detail", formatTime(revoked.receipt().asOf()), revoked.byIndex());
+            case ExtractVerdict.Proven extract ->
+                format("extract.valid", formatTime(extract.root().asOf()));
+            case ExtractVerdict.Rejected rejected -> format("extract.rejected." + rejected);
             case ReceiptVerdict.Altered altered ->
                 format("altered", format("altered." + altered.part(), altered.field()));
             case ReceiptVerdict.UnknownSigner unknown ->

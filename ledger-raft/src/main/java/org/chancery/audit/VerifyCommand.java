@@ -37,9 +37,9 @@ import org.chancery.ledger.verify.VerifierTrust;
 import org.chancery.ledger.verify.WitnessPolicy;
 
 /**
- * Verifies a receipt, a case's proof page or its certificates offline; also the standalone verifier's main class.
- * Several files are cross-checked, since a later record can supersede a case's status. It trusts only what its options
- * name, and a receipt is valid only under a policy with a witness quorum.
+ * Verifies a receipt, an extract, a case's proof page or its certificates offline; also the standalone verifier's main
+ * class. Several files are cross-checked, since a later record can supersede a case's status. It trusts only what
+ * its options name, and a receipt is valid only under a policy with a witness quorum.
  *
  * <p>Certificates are verified against a certification policy;
  * {@code --model} gives a BPMN file for element names. Conformance statements are handled by
@@ -150,14 +150,15 @@ public final class VerifyCommand {
         }
         VerifierTrust trust = buildTrust(directory, request);
         ReceiptVerifier verifier = new ReceiptVerifier(trust);
-        FileVerdict file = FileVerdict.of(files, new CaseProofVerifier(verifier), trust.policy());
-        out.println(messages.verdict(file.verdict()));
-        new VerdictCaveats(FileVerdict.signedRecords(file.individualVerdict()), trust.policy(), messages)
-                .lines()
-                .forEach(out::println);
+        List<FileVerdict> verdicts = FileVerdict.verifyAll(files, new CaseProofVerifier(verifier), trust.policy());
+        FileVerdict file = verdicts.getFirst();
+        printVerdict(file, trust, request);
         out.println(messages.format("trust", request.trustAnchor(directory)));
         if (files.size() > 1) {
             out.println(messages.format("file", file.name()));
+        }
+        if (file.isValid() || file.verdict() instanceof CaseVerdict.Revoked) {
+            printOtherExtracts(verdicts, trust, request);
         }
         try {
             printContent(file, verifier, trust, request);
@@ -165,6 +166,40 @@ public final class VerifyCommand {
             throw new IllegalStateException("cannot parse a verified receipt", e);
         }
         return file.isValid() ? VALID : NOT_VALID;
+    }
+
+    private void printVerdict(FileVerdict file, VerifierTrust trust, VerifyOptions request) {
+        out.println(messages.verdict(file.verdict()));
+        if (file.verdict() instanceof ExtractVerdict.Proven extract) {
+            new ExtractReport(extract, messages, request.zone().orElse(DEFAULT_ZONE))
+                    .lines()
+                    .forEach(out::println);
+        }
+        new VerdictCaveats(FileVerdict.signedRecords(file.individualVerdict()), trust.policy(), messages)
+                .lines()
+                .forEach(out::println);
+    }
+
+    /** Prints the extracts that accompany the first file, and what each status extract means for that file. */
+    private void printOtherExtracts(List<FileVerdict> verdicts, VerifierTrust trust, VerifyOptions request) {
+        FileVerdict first = verdicts.getFirst();
+        for (FileVerdict other : verdicts.subList(1, verdicts.size())) {
+            if (other.verdict() instanceof ExtractVerdict.Status status
+                    && first.isValid()
+                    && !(first.verdict() instanceof ExtractVerdict)) {
+                printHeading(
+                        StatusRevocationChecker.confirms(status, first.verdict())
+                                ? "extract.not-revoked"
+                                : "extract.unrelated",
+                        first.name(),
+                        other.name(),
+                        messages.formatTime(status.root().asOf()));
+            }
+            if (other.verdict() instanceof ExtractVerdict.Proven) {
+                printHeading("file", other.name());
+                printVerdict(other, trust, request);
+            }
+        }
     }
 
     private VerifierTrust buildTrust(Path directory, VerifyOptions request) throws CannotVerifyException {
@@ -207,6 +242,10 @@ public final class VerifyCommand {
             ReceiptText receipt = ReceiptText.parse(file.bytes());
             printDetails(receipt, verifier.signers(receipt), formatter);
             printWitnesses(valid);
+        }
+        if (file.individualVerdict() instanceof ExtractVerdict.Proven extract) {
+            printHeading("proof");
+            printWitnesses(extract.root().receipt());
         }
         printKeyHistory(trust);
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify",
         description = {
-            "Verify a receipt, proof page, case certificate or conformance statement offline.",
+            "Verify a receipt, extract, proof page, case certificate or conformance statement offline.",
             "Several files are cross-checked, since a later record can supersede a case's status."
         },
         exitCodeList = {

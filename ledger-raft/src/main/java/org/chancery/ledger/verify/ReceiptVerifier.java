@@ -53,9 +53,14 @@ public final class ReceiptVerifier {
             return anchored;
         }
         // Only the main ledger's anchors are checked by every member: a shard's leader could write any.
-        return trust.hasKeyFor(valid.origin())
+        return isMainLog(valid.origin())
                 ? receipt.verifyAgainst(valid)
                 : new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, receipt.log());
+    }
+
+    /** Returns whether a trusted key names this log. A shard is trusted only through the keys of its main ledger. */
+    public boolean isMainLog(String origin) {
+        return trust.hasKeyFor(origin);
     }
 
     /** Parses a receipt in canonical form, without verifying it. */

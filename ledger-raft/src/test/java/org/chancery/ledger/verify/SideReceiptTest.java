@@ -102,6 +102,14 @@ class SideReceiptTest {
     }
 
     @Test
+    void sideReceiptDoesNotMakeAnExtractValid() {
+        String extract = "chancery extract v1\n{\"key\":\"A-1\",\"register\":\"parcels\"}\n" + receipt(17, late);
+
+        assertThat(main.caseVerifier().verify(extract.getBytes(StandardCharsets.UTF_8)))
+                .hasToString("ROOT");
+    }
+
+    @Test
     void noByteCanBeChanged() {
         byte[] file = receipt(17, late).getBytes(StandardCharsets.UTF_8);
         for (int at = 0; at < file.length; at++) {
