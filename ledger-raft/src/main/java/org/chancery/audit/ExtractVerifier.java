@@ -91,8 +91,9 @@ record ExtractVerifier(ReceiptVerifier receipts) {
             return Rejected.SHARD;
         }
         try {
+            String keyHash = Sha256.base64Url(claim.register() + "\0" + claim.key());
             Optional<String> value = new Ics23ProofVerifier(hash.get())
-                    .verify(new Hash(Sha256.of(claim.register() + "\0" + claim.key())), claim.proof())
+                    .verify(new Hash(Sha256.of(claim.register() + "\0" + keyHash)), claim.proof())
                     .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
             if (claim.document().isPresent() != (value.isPresent() && !isStatus)) {
                 return Rejected.CONTENT;

@@ -318,7 +318,7 @@ class VerifyExtractTest {
     }
 
     private static Hash slot(String register, String key) {
-        return new Hash(Sha256.of(register + "\0" + key));
+        return new Hash(Sha256.of(register + "\0" + Sha256.base64Url(register + "\0" + key)));
     }
 
     private static String toJson(Object value) {

@@ -88,7 +88,7 @@ class ApplicantJourneyIT {
         file("create", Map.of("parcel", "XY-1", "size", 80.5, "street", "Elm Road"));
         file("create", Map.of("parcel", "XY-2", "size", 90, "street", "Oak Road"));
         Page page = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
-        page.navigate("apply/visit");
+        page.navigate("apply/form/visit");
         Locator parcel = page.getByLabel("parcel");
 
         parcel.pressSequentially("elm");
@@ -101,7 +101,7 @@ class ApplicantJourneyIT {
         assertThat(page.getByLabel("size")).hasValue("80.5");
         assertThat(page.getByLabel("street")).hasValue("Elm Road");
         page.locator("button.primary").click();
-        page.waitForURL("**/case/**");
+        page.locator(".screen a[href*='case/VISIT']").first().click();
         assertThat(page.locator(".screen")).containsText("Elm Road");
         assertThat(console.browserErrors).isEmpty();
     }

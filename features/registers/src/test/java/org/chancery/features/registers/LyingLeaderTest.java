@@ -163,7 +163,7 @@ class LyingLeaderTest {
 
     @Test
     void releaseOfAnotherEntry() {
-        assertThat(findingsIf(all("entry-released").getFirst(), release -> release.put("slot", "A".repeat(43) + "=")))
+        assertThat(findingsIf(all("entry-released").getFirst(), release -> release.put("keyHash", "A".repeat(43))))
                 .containsExactly("register-step");
     }
 

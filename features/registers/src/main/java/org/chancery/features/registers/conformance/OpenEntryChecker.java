@@ -31,7 +31,7 @@ record OpenEntryChecker(WitnessState state, Rules rules, String register, String
         String expected = document.get("version") + (closed ? " closed " : " active ") + Sha256.base64Url(json);
         if (!expected.equals(value)
                 || !register.equals(document.get("register"))
-                || !slot.equals(WitnessState.slot(register, (String) document.get("key")))
+                || !slot.equals(WitnessState.slotOfKey(register, (String) document.get("key")))
                 || previous.filter(old -> validFrom(document).isBefore(validFrom(old)))
                         .isPresent()) {
             return Optional.of("register-entry");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -31,23 +32,19 @@ final class RegisterChecker implements ModuleChecker {
 
     private static final Pattern VALUE = Pattern.compile("[1-9]\\d{0,8} (active|closed) [\\w-]{43}");
 
-    private final Store store;
-    private final List<CheckerFinding> findings = new ArrayList<>();
+    private static final String NAME = "[\\w-]{1,40}";
 
-    /** Loaded on first use, because a store is not readable while its witness starts. */
-    private WitnessState state;
+    private final WitnessState state;
+    private final List<CheckerFinding> findings = new ArrayList<>();
 
     private boolean mapChanged;
 
     RegisterChecker(Store store) {
-        this.store = store;
+        state = new WitnessState(store);
     }
 
     @Override
     public List<CheckerFinding> check(List<Event> events) {
-        if (state == null) {
-            state = new WitnessState(store);
-        }
         findings.clear();
         mapChanged = false;
         RegisterStepChecker steps = new RegisterStepChecker(state, this::report);
@@ -90,7 +87,7 @@ final class RegisterChecker implements ModuleChecker {
             case "status" -> {
                 Object status = event.members().get("facts") instanceof Map<?, ?> facts ? facts.get("status") : "";
                 put(
-                        WitnessState.slot("#status", event.caseName()),
+                        WitnessState.slotOfKey("#status", event.caseName()),
                         status + " " + event.leaf() + " " + event.recorded());
             }
             case CASE_ENDED -> state.summary().holders().values().removeIf(event.caseName()::equals);
@@ -100,13 +97,14 @@ final class RegisterChecker implements ModuleChecker {
 
     private void declare(Event event, List<Event> record) {
         String register = event.text("register");
-        if (record.stream()
-                .noneMatch(other -> other.type().equals("deployed")
-                        && other.text("resource").equals(register + ".register")
-                        && other.text("model").equals(event.text("file")))) {
+        if (!register.matches(NAME)
+                || record.stream()
+                        .noneMatch(other -> other.type().equals("deployed")
+                                && other.text("resource").equals(register + ".register")
+                                && other.text("model").equals(event.text("file")))) {
             report(event, "register-undeployed");
         }
-        put(WitnessState.slot("#register", register), event.text("file"));
+        put(WitnessState.slotOfKey("#register", register), event.text("file"));
         Map<String, String> invariants = new TreeMap<>();
         ((Map<?, ?>) event.members().get("invariants"))
                 .forEach((name, condition) -> invariants.put((String) name, (String) condition));
@@ -150,18 +148,18 @@ final class RegisterChecker implements ModuleChecker {
         }
         for (Object entry : entries) {
             Map<?, ?> members = (Map<?, ?>) entry;
-            if (state.summary().holders().containsKey((String) members.get("slot"))) {
+            if (state.summary().holders().containsKey(slot(event, members))) {
                 report(event, "register-hold");
             }
             write(event, members);
         }
     }
 
-    /** @param written has the slot, the value and perhaps the entry */
+    /** @param written has the key hash, the value and perhaps the entry */
     private void write(Event event, Map<?, ?> written) {
-        String slot = (String) written.get("slot");
+        String slot = slot(event, written);
         String value = (String) written.get("value");
-        if (!WitnessState.isSlot(slot) || !VALUE.matcher(value).matches()) {
+        if (!VALUE.matcher(value).matches()) {
             report(event, "register-malformed");
             return;
         }
@@ -178,6 +176,10 @@ final class RegisterChecker implements ModuleChecker {
         } else if (rules == null) {
             report(event, "register-right");
         }
+    }
+
+    private static String slot(Event event, Map<?, ?> entry) {
+        return WitnessState.slot(event.text("register"), (String) Objects.requireNonNull(entry.get("keyHash")));
     }
 
     private static long version(String value) {
@@ -239,13 +241,11 @@ final class RegisterChecker implements ModuleChecker {
                 event.number(),
                 event.text("element"),
                 code,
-                Map.of("register", register.matches("[\\w-]{1,40}") ? register : "?"));
+                Map.of("register", register.matches(NAME) ? register : "?"));
     }
 
     @Override
     public void save() {
-        if (state != null) {
-            state.save();
-        }
+        state.save();
     }
 }

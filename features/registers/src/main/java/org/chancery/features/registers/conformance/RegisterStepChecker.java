@@ -81,11 +81,9 @@ final class RegisterStepChecker {
 
     private void check(Event start, Event event) {
         Task task = start.task().orElseThrow();
-        String slot = event.text("slot");
+        String slot = slot(event);
         boolean isRefusal = event.type().equals("entry-refused");
-        if (!WitnessState.isSlot(slot)
-                || !isRefusal && !event.type().equals(EVENTS.get(task.template()))
-                || !matchesModel(task, event)) {
+        if (!isRefusal && !event.type().equals(EVENTS.get(task.template())) || !matchesModel(task, event)) {
             report.accept(start, "register-step");
             return;
         }
@@ -107,14 +105,18 @@ final class RegisterStepChecker {
         }
     }
 
+    private static String slot(Event event) {
+        return WitnessState.slot(event.text("register"), event.text("keyHash"));
+    }
+
     /** Compares the register and, if its variable is public, the key. */
     private static boolean matchesModel(Task task, Event event) {
         String register = event.text("register");
         String keyVariable = task.properties().get("entryKey");
         return register.equals(task.properties().get("registerName"))
                 && (!task.facts().containsKey(keyVariable)
-                        || event.text("slot")
-                                .equals(WitnessState.slot(
+                        || slot(event)
+                                .equals(WitnessState.slotOfKey(
                                         register,
                                         CaseValues.toText(task.facts().get(keyVariable))
                                                 .strip())));
@@ -129,7 +131,7 @@ final class RegisterStepChecker {
                         && !(reads && (rules.open() || rules.readers().contains(task.process())))) {
             return Optional.of("register-right");
         }
-        String current = state.get(event.text("slot"));
+        String current = state.get(slot(event));
         if (!current.equals(event.text("seen"))) {
             return Optional.of("register-stale");
         }
@@ -148,8 +150,7 @@ final class RegisterStepChecker {
 
     /** Returns the error with which the step must end; empty if it may succeed. */
     private String requiredError(Task task, Rules rules, Event event, String current) {
-        boolean held =
-                !holders.getOrDefault(event.text("slot"), event.caseName()).equals(event.caseName());
+        boolean held = !holders.getOrDefault(slot(event), event.caseName()).equals(event.caseName());
         boolean blocked = held && !rules.overrideHolds().contains(task.process());
         boolean active = current.contains(" active ");
         return switch (task.template()) {

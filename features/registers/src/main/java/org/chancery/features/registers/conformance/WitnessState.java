@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.chancery.engine.conformance.ModuleChecker;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Hash;
@@ -17,7 +16,6 @@ import org.chancery.ledger.proof.SparseMerkleMap;
 final class WitnessState {
 
     private static final int MAX_PAGES_IN_MEMORY = 4_000;
-    private static final Pattern SLOT = Pattern.compile("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
 
     record Rules(
             boolean open,
@@ -73,13 +71,13 @@ final class WitnessState {
                         new TreeMap<>(Map.of(-1L, new MapChange(0, SparseMerkleMap.EMPTY_ROOT.base64())))));
     }
 
-    static String slot(String register, String key) {
-        return new Hash(Sha256.of(register + "\0" + key)).base64();
+    /** Includes the register again, so that an event cannot reach the entry of one that it does not name. */
+    static String slot(String register, String keyHash) {
+        return new Hash(Sha256.of(register + "\0" + keyHash)).base64();
     }
 
-    /** Accepts only the canonical spelling, since holds are kept by it. */
-    static boolean isSlot(String text) {
-        return SLOT.matcher(text).matches();
+    static String slotOfKey(String register, String key) {
+        return slot(register, Sha256.base64Url(register + "\0" + key));
     }
 
     Summary summary() {

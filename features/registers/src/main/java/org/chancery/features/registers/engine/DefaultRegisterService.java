@@ -150,8 +150,7 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     private StateMap.Proof awaitProof(String register, String key, Predicate<Optional<String>> isCurrent) {
         long deadline = System.nanoTime() + ROOT_TIMEOUT.toNanos();
         while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted()) {
-            Optional<StateMap.Proof> proof =
-                    map.prove(EntryVersion.slot(register, key)).filter(found -> isCurrent.test(found.value()));
+            Optional<StateMap.Proof> proof = map.prove(register, key).filter(found -> isCurrent.test(found.value()));
             if (proof.isPresent()) {
                 return proof.get();
             }

@@ -14,11 +14,10 @@ import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.value.CanonicalJson;
 import org.chancery.engine.value.CaseValueCodec;
 import org.chancery.features.registers.RegisterService.Change;
-import org.chancery.ledger.Hash;
 import org.chancery.ledger.Sha256;
 
 /**
- * A stored version of an entry. {@code docs/reference/extracts.md} specifies its document, slot and map value.
+ * A stored version of an entry. {@code docs/reference/extracts.md} specifies its document, key hash and map value.
  *
  * @param values the fields that are not personal and not empty, including the key
  * @param salt hides the document of a closed register behind its hash; empty in an open one
@@ -55,8 +54,8 @@ record EntryVersion(
         }
     }
 
-    static Hash slot(String register, String key) {
-        return new Hash(Sha256.of(register + "\0" + key));
+    static String keyHash(String register, String key) {
+        return Sha256.base64Url(register + "\0" + key);
     }
 
     boolean closed() {
@@ -81,10 +80,10 @@ record EntryVersion(
 
     /** Returns what a record publishes about it. */
     Map<String, Object> toPublic() {
-        String slot = slot(register, key).base64();
+        String keyHash = keyHash(register, key);
         return salt.isEmpty()
-                ? Map.of("slot", slot, "value", mapValue(), "entry", JsonCodec.read(documentText, Map.class))
-                : Map.of("slot", slot, "value", mapValue());
+                ? Map.of("keyHash", keyHash, "value", mapValue(), "entry", JsonCodec.read(documentText, Map.class))
+                : Map.of("keyHash", keyHash, "value", mapValue());
     }
 
     String ciphertexts() {

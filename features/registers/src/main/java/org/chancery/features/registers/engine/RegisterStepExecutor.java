@@ -192,7 +192,7 @@ final class RegisterStepExecutor {
         return context.transitions()
                 .newTransition(type)
                 .with("register", task.register())
-                .with("slot", EntryVersion.slot(task.register(), key).base64())
+                .with("keyHash", EntryVersion.keyHash(task.register(), key))
                 .with("seen", latest.map(EntryVersion::mapValue).orElse(""));
     }
 

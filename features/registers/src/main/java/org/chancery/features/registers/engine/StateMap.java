@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.proof.SparseMerkleMap;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -110,7 +110,8 @@ final class StateMap implements AutoCloseable {
     }
 
     /** Returns empty if there is no root yet, or the map needs more time to reach it. */
-    synchronized Optional<Proof> prove(Hash slot) {
+    synchronized Optional<Proof> prove(String register, String key) {
+        Hash slot = slotOfKey(register, key);
         Optional<RecordedRoot> recorded = findRoot().filter(this::catchUp);
         SparseMerkleMap map = open();
         return recorded.filter(root -> root.root().equals(map.root().base64()))
@@ -188,13 +189,16 @@ final class StateMap implements AutoCloseable {
         List<Update> updates = new ArrayList<>();
         for (ParsedTransition event : new ParsedRecord(ledger.leaf(leaf)).transitions()) {
             switch (event.type()) {
-                case "entry-written" -> updates.add(toUpdate(event.members()));
-                case "entries-loaded" -> event.members().path("entries").forEach(entry -> updates.add(toUpdate(entry)));
+                case "entry-written" -> updates.add(toUpdate(event.text("register"), event.members()));
+                case "entries-loaded" ->
+                    event.members()
+                            .path("entries")
+                            .forEach(entry -> updates.add(toUpdate(event.text("register"), entry)));
                 case "register-declared" ->
-                    updates.add(new Update(EntryVersion.slot("#register", event.text("register")), event.text("file")));
+                    updates.add(new Update(slotOfKey("#register", event.text("register")), event.text("file")));
                 case "status" ->
                     updates.add(new Update(
-                            EntryVersion.slot(STATUSES, event.inherited("case")),
+                            slotOfKey(STATUSES, event.inherited("case")),
                             event.members().at("/facts/status").asText() + " " + leaf + " "
                                     + event.header().path("time").asText()));
                 default -> {}
@@ -204,10 +208,18 @@ final class StateMap implements AutoCloseable {
         return !updates.isEmpty();
     }
 
-    private static Update toUpdate(JsonNode entry) {
+    private static Update toUpdate(String register, JsonNode entry) {
         return new Update(
-                new Hash(Base64.getDecoder().decode(entry.path("slot").asText())),
+                slot(register, entry.path("keyHash").asText()),
                 entry.path("value").asText());
+    }
+
+    private static Hash slotOfKey(String register, String key) {
+        return slot(register, EntryVersion.keyHash(register, key));
+    }
+
+    private static Hash slot(String register, String keyHash) {
+        return new Hash(Sha256.of(register + "\0" + keyHash));
     }
 
     /** Returns a view whose changes are lost unless it is stored. */
