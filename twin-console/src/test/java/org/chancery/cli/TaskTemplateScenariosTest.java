@@ -17,6 +17,7 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.workbench.OfflineWorkbench;
+import org.chancery.ledger.Sha256;
 import org.chancery.processes.LegalBusinessCalendar;
 import org.chancery.processes.StarterServiceTemplate;
 import org.chancery.rules.LegalClock;
@@ -162,6 +163,51 @@ class TaskTemplateScenariosTest {
         assertThat(play(WORKBENCH, files, "a notice says Welcome")).isPresent();
     }
 
+    /** Hashes a document once the starter's permit has been granted. */
+    private static ModelFiles hashingAfterGrant(String properties) {
+        String process = with("hashDocument; " + properties)
+                .texts()
+                .get("dog.bpmn")
+                .replace("targetRef='examine'", "targetRef='issuePermit'")
+                .replace("targetRef='s0'", "targetRef='examine'")
+                .replace("<bpmn:incoming>f-grant</bpmn:incoming>", "")
+                .replace("targetRef=\"issuePermit\"", "targetRef='s0'");
+        return STARTER.with(Map.of("dog.bpmn", process));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 3", "applicant, 2", "amr, 1"})
+    void hashIsThatOfTheNewestDocumentFromTheExpectedAuthor(String author, int file) {
+        ModelFiles files = hashingAfterGrant("hashIn=hash; fileNameIn=file; attachedBy=" + author);
+
+        assertThat(play(WORKBENCH, files, """
+                amr attaches 0.pdf with text 0
+                amr attaches 1.pdf with text 1
+                申请人上传 2.pdf 内容为 text 2
+                %s
+                amr does examine
+                    decision = grant
+                fact file is %d.pdf
+                fact hash is %s
+                """.formatted(
+                        file == 3 ? "amr attaches 3.pdf with text 3" : "", file, Sha256.hex("%PDF-text " + file))))
+                .isEmpty();
+    }
+
+    @Test
+    void stepIsRejectedIfThereIsNoDocumentToHash() {
+        Optional<ScenarioService.Failure> failure =
+                play(WORKBENCH, hashingAfterGrant("hashIn=hash; attachedBy=amr"), """
+                the applicant attaches own.pdf with text
+                amr does examine
+                    decision = grant
+                """);
+
+        assertThat(failure.orElseThrow().reasons())
+                .extracting(ScenarioService.Reason::code)
+                .contains("document.missing");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             sendNotice; noticeZh=好; noticeEn=Dear {applicantName}                    | data.personal
@@ -175,6 +221,10 @@ class TaskTemplateScenariosTest {
             setDeadline; period=3; deadlineIn=due; extensionDays=2                   | model.unknown-property
             startLegalClock; promised=1; statutory=2; pauseReasons=LUNCH=1           | model.template.pauseReasons
             startLegalClock; promised=1; statutory=2; pauseReasons=TENDER=1,TENDER=2 | model.template.pauseReasons
+            hashDocument; fileNameIn=file                                            | model.template.hashIn
+            hashDocument; hashIn=hash; fileNameIn=hash                               | model.template.fileNameIn
+            hashDocument; hashIn=request                                             | model.template.field
+            hashDocument; hashIn=hash; attachedBy=a b                                | model.template.attachedBy
             """)
     void invalidStepIsRefused(String step, String code) {
         assertThat(WORKBENCH.check(with(step)).errors())

@@ -67,6 +67,10 @@ public final class ServiceTaskContext implements ServiceTaskHandler.Context {
         return shard;
     }
 
+    public SubjectKeyStore keys() {
+        return keys;
+    }
+
     public EngineConfig config() {
         return config;
     }

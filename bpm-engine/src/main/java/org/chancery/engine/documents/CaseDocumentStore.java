@@ -34,7 +34,7 @@ record CaseDocumentStore(
         UploadValidator validator,
         UploadQuotaChecker quota) {
 
-    private static final int SALT_BYTES = 16;
+    static final int SALT_BYTES = 16;
 
     List<Document> list(Connection connection, CaseViewer viewer, DataSubjectResolver parties) {
         List<DocumentRow> rows = DocumentRow.findByCase(connection, viewer.caseNumber());
@@ -140,12 +140,15 @@ record CaseDocumentStore(
                 .filter(address -> document.state() == State.SHOWN)
                 .flatMap(address -> contents.read(number, address))
                 .orElseThrow(() -> new NotPermitted("document.not-shown", Map.of()));
-        if (!JointKey.commitment(HexFormat.of().parseHex(document.salt()), bytes)
-                .equals(document.commitment())) {
+        verify(id, document.commitment(), HexFormat.of().parseHex(document.salt()), bytes);
+        return new Content(document.name(), document.type(), bytes);
+    }
+
+    static void verify(String id, String commitment, byte[] salt, byte[] content) {
+        if (!JointKey.commitment(salt, content).equals(commitment)) {
             throw new EngineException.Failed(
                     "the document " + id + " does not match the commitment in its record", null);
         }
-        return new Content(document.name(), document.type(), bytes);
     }
 
     void withdraw(Actor actor, String number, String id) {
@@ -167,7 +170,7 @@ record CaseDocumentStore(
         transitions.add(transitions.newTransition(type).with("document", row.commitment()));
     }
 
-    private static String encryptionContext(String number, String id) {
+    static String encryptionContext(String number, String id) {
         return "document " + number + " " + id;
     }
 }

@@ -1,10 +1,9 @@
 package org.chancery.engine.documents;
 
-import static org.chancery.engine.json.JsonCodec.JSON;
+import static org.chancery.engine.documents.DocumentContentReader.PATH;
+import static org.chancery.engine.documents.DocumentContentReader.encryptionContext;
+import static org.chancery.engine.documents.DocumentContentReader.findRecordIds;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.sql.Connection;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.PrivatePart;
@@ -30,8 +28,6 @@ record DocumentContentStore(
 
     /** Bytes per record, so that other commands can interleave and no entry occupies a voter for long. */
     private static final int PART_BYTES = 1024 * 1024;
-
-    private static final String PATH = "content";
 
     /** Stores the parts that the case does not have yet, which deduplicates files and resumes failed uploads. */
     void store(Actor actor, String number, String address, JointKey key, byte[] content) {
@@ -66,42 +62,6 @@ record DocumentContentStore(
     /** @return empty if one of the subject keys is gone */
     Optional<byte[]> read(String number, String address) {
         List<UUID> records = context.transactions().run(connection -> findRecordIds(connection, number, address));
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        for (int part = 0; part < records.size(); part++) {
-            Optional<byte[]> plain =
-                    context.decrypt(encryptionContext(number, address, part), readCiphertext(records.get(part)));
-            if (plain.isEmpty()) {
-                return Optional.empty();
-            }
-            content.writeBytes(plain.get());
-        }
-        return Optional.of(content.toByteArray());
-    }
-
-    private byte[] readCiphertext(UUID record) {
-        String failure = "the record " + RecordId.format(record) + " does not contain the expected document part";
-        PrivatePart part = ledger.find(record)
-                .map(committed -> ledger.leaf(committed.index()))
-                .flatMap(privatePartReader)
-                .orElseThrow(() -> new EngineException.Failed(failure, null));
-        try {
-            return Base64.getDecoder()
-                    .decode(JSON.readTree(part.withheld()).path("0").path(PATH).asText());
-        } catch (IOException e) {
-            throw new EngineException.Failed(failure, e);
-        }
-    }
-
-    private static List<UUID> findRecordIds(Connection connection, String number, String address) {
-        return Jdbc.query(
-                connection,
-                "select RECORD_ from CH_CONTENT where CASE_NUMBER_ = ? and ADDRESS_ = ? order by PART_",
-                row -> RecordId.parse(row.getString(1)),
-                number,
-                address);
-    }
-
-    private static String encryptionContext(String number, String address, int part) {
-        return "content " + number + " " + address + " " + part;
+        return new DocumentContentReader(context.keys(), ledger, privatePartReader).read(number, address, records);
     }
 }

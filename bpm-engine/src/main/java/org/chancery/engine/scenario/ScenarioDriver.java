@@ -1,5 +1,6 @@
 package org.chancery.engine.scenario;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.chancery.engine.Actor;
+import org.chancery.engine.DocumentService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.SlaService;
@@ -120,6 +122,14 @@ public final class ScenarioDriver {
                 ScenarioValueCodec.toFormValues(
                         parseFields(tasks.open(actor, task.id()).form()), values));
         jobs.runUntilIdle();
+    }
+
+    /** Attaches a file that holds the text after {@code %PDF-}, so that it is accepted as a PDF. */
+    void attach(String actorName, String fileName, String text) {
+        byte[] content = ("%PDF-" + text).getBytes(StandardCharsets.UTF_8);
+        environment
+                .service(DocumentService.class)
+                .attach(ScenarioActors.named(actorName), currentCase().number(), fileName, content);
     }
 
     /** As in the REST API, a worker may set only the variables that the model lists. */

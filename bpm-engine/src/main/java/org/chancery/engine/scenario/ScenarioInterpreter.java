@@ -100,6 +100,8 @@ public final class ScenarioInterpreter {
             case ANSWERS_USUAL -> driver.complete(applicant, line.argument(0), withDefaults(line));
             case ANSWERS -> driver.complete(applicant, line.argument(0), values);
             case DOES -> driver.complete(line.argument(0), line.argument(1), values);
+            case APPLICANT_ATTACHES -> driver.attach(applicant, line.argument(0), line.argument(1));
+            case ATTACHES -> driver.attach(line.argument(0), line.argument(1), line.argument(2));
             case WORKS -> driver.completeExternalTask(line.argument(0), values);
             case WORK_FAILS -> driver.failExternalTask(line.argument(0), line.argument(1));
             case MESSAGE -> driver.deliverMessage(line.argument(0), values);

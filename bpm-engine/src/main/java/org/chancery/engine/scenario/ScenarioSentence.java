@@ -18,6 +18,8 @@ enum ScenarioSentence implements SentenceSyntax {
             "申请人照常办理 <环节>|申请人照常办理 <环节> ，但"),
     ANSWERS("the applicant does <step>", "申请人办理 <环节>"),
     DOES("<group> does <step>", "<部门> 办理 <环节>"),
+    APPLICANT_ATTACHES("the applicant attaches <file> with <text>", "申请人上传 <文件> 内容为 <文字>"),
+    ATTACHES("<group> attaches <file> with <text>", "<部门> 上传 <文件> 内容为 <文字>"),
     WORKS("a worker completes <step>", "外部系统完成 <环节>"),
     WORK_FAILS("a worker ends <step> with error <code>", "外部系统在 <环节> 报告错误 <代码>"),
     MESSAGE("message <text> arrives", "收到消息 <文字>"),
