@@ -1,0 +1,2 @@
+/** Connects registers to the web application. */
+package org.chancery.features.registers.console;
