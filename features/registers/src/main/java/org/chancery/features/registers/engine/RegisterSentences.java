@@ -12,17 +12,19 @@ import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineServices;
 import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.engine.scenario.ScenarioAssertion;
+import org.chancery.engine.scenario.ScenarioDriver;
 import org.chancery.engine.scenario.ScenarioExtension.Sentence;
 import org.chancery.engine.scenario.ScenarioScript.Line;
 import org.chancery.engine.scenario.ScenarioValueCodec;
 import org.chancery.engine.scenario.SentenceWording;
 import org.chancery.engine.value.CaseValues;
+import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Entry;
 
-/** The scenario sentences that fill and check registers. The first argument of each is the register, then the key. */
+/** The scenario sentences that fill and check registers. Their first arguments are the register and the key. */
 final class RegisterSentences {
 
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
@@ -43,7 +45,11 @@ final class RegisterSentences {
             sentence("in <register>, <key> is absent", "登记簿 <登记簿> 中没有 <键>", false, assertState("absent")),
             sentence("in <register>, <key> is closed", "登记簿 <登记簿> 中 <键> 已注销", false, assertState("closed")),
             sentence("in <register>, <key> is held", "登记簿 <登记簿> 中 <键> 被占用", false, assertHeld(true)),
-            sentence("in <register>, <key> is not held", "登记簿 <登记簿> 中 <键> 未被占用", false, assertHeld(false)));
+            sentence("in <register>, <key> is not held", "登记簿 <登记簿> 中 <键> 未被占用", false, assertHeld(false)),
+            new Sentence(
+                    new SentenceWording("the document <type> is <validity>", "文书 <类型> 的效力是 <效力>"),
+                    false,
+                    (line, run) -> assertValidity(line, run.driver())));
 
     private RegisterSentences() {}
 
@@ -75,6 +81,19 @@ final class RegisterSentences {
         loads.stage(proposer, load, rows);
         loads.propose(proposer, load);
         loads.approve(ScenarioActors.named(register.custodian() + "#2"), load);
+    }
+
+    private static void assertValidity(Line line, ScenarioDriver driver) {
+        ScenarioAssertion.assertEqual(
+                List.of(line.enumArgument(1, IssuedDocumentService.Validity.class)),
+                driver
+                        .environment()
+                        .service(IssuedDocumentService.class)
+                        .list(ScenarioActors.APPLICANT, driver.currentCase().number())
+                        .stream()
+                        .filter(document -> document.type().equals(line.argument(0)))
+                        .map(IssuedDocumentService.IssuedDocument::validity)
+                        .toList());
     }
 
     private static void assertValue(Line line, EngineServices services, Optional<LocalDate> day, int fieldArgument) {
