@@ -3,8 +3,10 @@ package org.chancery.console.api;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
+import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.security.ClientNetwork;
+import org.chancery.console.security.FeatureApi;
 import org.chancery.http.RequestRateLimiter;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.HandlerInterceptor;
@@ -21,8 +23,10 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
     private final RequestRateLimiter limiter;
+    private final List<FeatureApi> apis;
 
-    AnonymousRateLimitInterceptor(RequestRateLimiter limiter) {
+    AnonymousRateLimitInterceptor(RequestRateLimiter limiter, List<FeatureApi> apis) {
+        this.apis = apis;
         this.limiter = limiter;
     }
 
@@ -52,7 +56,11 @@ class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigu
                         "/ledgers/*/models/*",
                         "/lawfulness/*",
                         "/api/ledger/lawfulness",
-                        "/ledgers/*/receipts/*");
+                        "/ledgers/*/receipts/*")
+                .addPathPatterns(apis.stream()
+                        .flatMap(api -> api.publicPaths().stream())
+                        .filter(path -> path.startsWith("/api/"))
+                        .toList());
     }
 
     /** @throws TooManyRequestsException if an anonymous client exceeds the rate limit */

@@ -5,7 +5,8 @@ import org.springframework.http.MediaType;
 
 /**
  * Declares, as a bean, an HTTP API outside {@code /api}. It gets the same Basic authentication, audit and protection
- * against cross-site requests.
+ * against cross-site requests. An API below {@code /api} needs one only for public paths or other media types; its public
+ * paths have the stricter rate limit for anonymous requests.
  *
  * @param root the path at and below which it is served, such as {@code /open-data}
  * @param publicPaths the path patterns that anyone may GET

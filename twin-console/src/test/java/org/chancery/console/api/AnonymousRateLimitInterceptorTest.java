@@ -19,6 +19,7 @@ import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.console.security.DemoAccounts;
+import org.chancery.console.security.FeatureApi;
 import org.chancery.console.security.LoginThrottle;
 import org.chancery.console.security.PasswordAuthenticationProvider;
 import org.chancery.console.shell.DateTimeFormats;
@@ -46,6 +47,9 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.context.support.GenericWebApplicationContext;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /** An anonymous client requests receipts under a configured limit: a burst of three, then one every ten seconds. */
 class AnonymousRateLimitInterceptorTest {
@@ -75,6 +79,12 @@ class AnonymousRateLimitInterceptorTest {
                         new DisplayNameResolver(new InMemoryAccountStore(), person -> false),
                         new DateTimeFormats(ZoneOffset.UTC)));
         context.registerBean(RequestRateLimiter.class, () -> new RequestRateLimiter(3, 6, clock));
+        context.registerBean(FeatureApi.class, () -> new FeatureApi("/api/maps", List.of("/api/maps/*"), List.of()));
+        context.registerBean(
+                RouterFunction.class,
+                () -> RouterFunctions.route()
+                        .GET("/api/maps/*", request -> ServerResponse.ok().build())
+                        .build());
         new AnnotatedBeanDefinitionReader(context)
                 .register(
                         Web.class,
@@ -121,6 +131,14 @@ class AnonymousRateLimitInterceptorTest {
 
     private void advanceClock(int seconds) {
         now = now.plus(Duration.ofSeconds(seconds));
+    }
+
+    @Test
+    void publicPathOfAFeatureSharesTheLimit() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            assertThat(send("/api/maps/1", "192.0.2.1", "en").getStatus()).isEqualTo(200);
+        }
+        assertThat(status("192.0.2.1")).isEqualTo(429);
     }
 
     @Test
