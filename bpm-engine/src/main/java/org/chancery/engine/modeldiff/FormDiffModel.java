@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelXmlParser;
 
 /** A form-js schema as a list of {@link ModelPart}: the form, then its components. Every value is a property of one. */
@@ -81,7 +82,7 @@ final class FormDiffModel {
                 readComponents(value, part);
             } else if (name.equals("values") && isListOfObjects(value)) {
                 readOptions(value, part);
-            } else if (NESTED.contains(name) && value.isObject()) {
+            } else if (value.isObject() && (NESTED.contains(name) || part.parent == null && isRules(name, value))) {
                 value.properties()
                         .forEach(inner -> addProperty(part, name + "/", name + "." + inner.getKey(), inner.getValue()));
             } else if (name.equals("id") && part.parent != null) {
@@ -90,6 +91,11 @@ final class FormDiffModel {
                 addProperty(part, "", name, value);
             }
         }
+    }
+
+    /** Returns whether a top-level member holds a declaration's rules, which are compared one by one. */
+    private static boolean isRules(String name, JsonNode value) {
+        return ModelFiles.isDeclaration("file." + name) && WORD.matcher(name).matches() && !value.isEmpty();
     }
 
     private void readComponents(JsonNode list, ModelPart parent) {

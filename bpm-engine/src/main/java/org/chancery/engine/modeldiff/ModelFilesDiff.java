@@ -44,8 +44,9 @@ public final class ModelFilesDiff {
     }
 
     private static Set<String> textKeys(ModelFiles files) {
-        return files.filterBySuffix(".form").values().stream()
-                .flatMap(text -> FormDiffModel.of(text).stream())
+        return files.texts().entrySet().stream()
+                .filter(file -> format(file.getKey()).equals(".form"))
+                .flatMap(file -> FormDiffModel.of(file.getValue()).stream())
                 .flatMap(FormDiffModel::textKeys)
                 .collect(Collectors.toCollection(HashSet::new));
     }
@@ -69,7 +70,7 @@ public final class ModelFilesDiff {
         files.forEachPair(this::compare);
         // last, so that new content does not push modifications over the limit
         for (String kind : List.of(".bpmn", ".dmn", ".form", ".properties")) {
-            files.added().stream().filter(name -> name.endsWith(kind)).forEach(this::reportNewContent);
+            files.added().stream().filter(name -> format(name).equals(kind)).forEach(this::reportNewContent);
         }
         List<Change> all = new ArrayList<>();
         reported.forEach((severity, changes) -> {
@@ -97,7 +98,7 @@ public final class ModelFilesDiff {
     /** Reports a new file's content by comparing it with an empty file. */
     private void reportNewContent(String file) {
         String text = after.texts().get(file);
-        String empty = switch (suffix(file)) {
+        String empty = switch (format(file)) {
             case ".form" -> "{}";
             case ".properties" -> "";
             default -> tryParse(text).map(ModelFilesDiff::emptyDefinitions).orElse("");
@@ -117,7 +118,7 @@ public final class ModelFilesDiff {
     /** Returns the identity used to detect renames: the model's key, or else the whole content. */
     private static Object identity(String name, ModelFiles files) {
         String text = files.texts().get(name);
-        Optional<String> key = switch (suffix(name)) {
+        Optional<String> key = switch (format(name)) {
             case ".bpmn", ".dmn" ->
                 tryParse(text).stream()
                         .flatMap(root -> BpmnDom.children(root))
@@ -142,7 +143,7 @@ public final class ModelFilesDiff {
 
     private void compare(ModelChangeReporter reporter, String earlier, String later) {
         FilePair pair = new FilePair(reporter, earlier, later);
-        switch (suffix(reporter.file())) {
+        switch (format(reporter.file())) {
             case ".bpmn" ->
                 pair.parseAndCompare(
                         text -> tryParse(text).map(BpmnDiffModel::new),
@@ -202,6 +203,11 @@ public final class ModelFilesDiff {
                 omitted.merge(change.severity(), 1, Integer::sum);
             }
         });
+    }
+
+    /** Returns the suffix that decides how a file is compared. A module's declaration is a form with further members. */
+    private static String format(String name) {
+        return ModelFiles.isDeclaration(name) ? ".form" : suffix(name);
     }
 
     private static String suffix(String name) {
