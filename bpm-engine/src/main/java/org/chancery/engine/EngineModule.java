@@ -31,7 +31,11 @@ public interface EngineModule {
 
     /**
      * Returns the suffixes, such as {@code .register}, of the files in which packs declare things to this module. Each is
-     * a form-js schema with further members. See {@link org.chancery.engine.model.DeploymentExtension}.
+     * a form-js schema with its rules in the member named like the suffix. See
+     * {@link org.chancery.engine.model.DeploymentExtension}.
+     *
+     * <p>For the workbench, the module provides the texts {@code edit.kind.SUFFIX} and {@code edit.rules.SUFFIX}, and the
+     * resource {@code META-INF/chancery/template.SUFFIX}: a new file, in which {@code %1$s} stands for its name.
      */
     default Set<String> declarationSuffixes() {
         return Set.of();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.Widgets;
@@ -31,6 +32,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
     private final EditorToolbar bar;
     private final Div frame = Widgets.box("edit-frame");
     private final AutosavePanel autosave;
+    private final DeclarationRulesPanel rules = new DeclarationRulesPanel(this::changeFile);
     private final EditorFindingList findings;
     private final DraftCommentList comments;
 
@@ -53,7 +55,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
                 this::removeFile,
                 autosave.statusIndicator());
         Div annotations = Widgets.box("edit-remarks", findings, comments);
-        workspace.add(bar, autosave, frame, annotations);
+        workspace.add(bar, autosave, rules, frame, annotations);
     }
 
     @Override
@@ -119,6 +121,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
 
     private void reopen() {
         ModelFiles files = autosave.filesForEditor();
+        rules.show(state.draft(), files, state.selectedFile(), state.editable());
         if (editor != null) {
             editor.open(files, state.selectedFile(), state.editable(), new DraftFileEditor.Listener() {
                 @Override
@@ -134,6 +137,19 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
         }
         findings.check(currentDraft, state.selectedFile());
         comments.show(currentDraft, state.selectedFile());
+    }
+
+    /** Changes the open file outside its editor, which must then load it again. */
+    private void changeFile(UnaryOperator<String> change) {
+        EditorState requested = state;
+        afterFlush(() -> {
+            if (requested.equals(state) && state.editable()) {
+                String file = state.selectedFile();
+                autosave.save(Map.of(
+                        file, change.apply(autosave.filesForEditor().texts().get(file))));
+                reopen();
+            }
+        });
     }
 
     private void onSaved() {

@@ -1,19 +1,33 @@
 package org.chancery.console.editor;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 
-/** A type of file that can be added to a draft, with its initial content. The file's name is also its key. */
-enum DraftFileTemplate {
-    FORM(".form", """
+/**
+ * A type of file that can be added to a draft, with its initial content. The file's name is also its key.
+ *
+ * @param id identifies it in the toolbar
+ */
+record DraftFileTemplate(String id, String suffix, String text) {
+
+    static final DraftFileTemplate FORM = new DraftFileTemplate("FORM", ".form", """
             {
               "type": "default",
               "id": "%1$s",
               "schemaVersion": 19,
               "components": []
             }
-            """),
-    DECISION(".dmn", """
+            """);
+
+    static final DraftFileTemplate DECISION = new DraftFileTemplate("DECISION", ".dmn", """
             <?xml version="1.0" encoding="UTF-8"?>
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" \
             xmlns:dmndi="https://www.omg.org/spec/DMN/20191111/DMNDI/" xmlns:dc="http://www.omg.org/spec/DMN/20180521/DC/" \
@@ -35,8 +49,9 @@ enum DraftFileTemplate {
                 </dmndi:DMNDiagram>
               </dmndi:DMNDI>
             </definitions>
-            """),
-    PROCESS(".bpmn", """
+            """);
+
+    static final DraftFileTemplate PROCESS = new DraftFileTemplate("PROCESS", ".bpmn", """
             <?xml version="1.0" encoding="UTF-8"?>
             <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" \
             xmlns:bpmndi="http://www.omg.org/spec/BPMN/20100524/DI" xmlns:dc="http://www.omg.org/spec/DD/20100524/DC" \
@@ -55,12 +70,20 @@ enum DraftFileTemplate {
             </bpmn:definitions>
             """);
 
-    private final String suffix;
-    private final String text;
-
-    DraftFileTemplate(String suffix, String text) {
-        this.suffix = suffix;
-        this.text = text;
+    /** Returns the console's own types, then the declarations for which a module has a template. */
+    static List<DraftFileTemplate> all() {
+        List<DraftFileTemplate> all = new ArrayList<>(List.of(FORM, DECISION, PROCESS));
+        for (String suffix : EngineModules.collect(EngineModule::declarationSuffixes)) {
+            try (InputStream in = DraftFileTemplate.class.getResourceAsStream("/META-INF/chancery/template" + suffix)) {
+                if (in != null) {
+                    all.add(new DraftFileTemplate(
+                            suffix, suffix, new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return all;
     }
 
     /** Accepts only names that need no escaping in XML or JSON. */

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.Paragraph;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,7 @@ class EditorToolbar extends Div {
     private HtmlSelect fileSelect(List<String> files, String file) {
         Map<String, String> options = new LinkedHashMap<>();
         files.stream()
-                .sorted(Comparator.comparing(name -> SUFFIXES.indexOf(FileEditorFactory.extension(name))))
+                .sorted(Comparator.comparing(name -> SUFFIXES.indexOf(FileEditorFactory.editorType(name))))
                 .forEach(name -> options.put(name, kindLabel(name) + " · " + name));
         HtmlSelect choice = new HtmlSelect(options, file);
         choice.setId("edit-file");
@@ -80,8 +81,10 @@ class EditorToolbar extends Div {
 
     private NativeDetails addFileMenu(List<String> files) {
         Map<String, String> kinds = new LinkedHashMap<>();
-        for (DraftFileTemplate kind : DraftFileTemplate.values()) {
-            kinds.put(kind.name(), kindLabel(kind.fileName("")));
+        Map<String, DraftFileTemplate> templates = new HashMap<>();
+        for (DraftFileTemplate kind : DraftFileTemplate.all()) {
+            templates.put(kind.id(), kind);
+            kinds.put(kind.id(), kindLabel(kind.suffix()));
         }
         HtmlSelect kind = new HtmlSelect(kinds);
         kind.setId("new-kind");
@@ -93,7 +96,7 @@ class EditorToolbar extends Div {
         Paragraph problem = Widgets.styled(new Paragraph(), "edit-problem");
         problem.getElement().setAttribute("role", "alert");
         return menu("edit.add", kindField, name, problem, button("edit.add.do", "add-file", () -> {
-            DraftFileTemplate template = DraftFileTemplate.valueOf(kind.value());
+            DraftFileTemplate template = templates.get(kind.value());
             if (!DraftFileTemplate.isValidName(name.value())) {
                 problem.setText(getTranslation("edit.add.name.wrong"));
             } else if (files.contains(template.fileName(name.value()))) {

@@ -3,6 +3,7 @@ package org.chancery.console.editor;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.engine.ModelFiles;
 
 /** Selects the editor for a file type. */
 final class FileEditorFactory {
@@ -12,7 +13,7 @@ final class FileEditorFactory {
     /** Creates a new editor for the file. */
     static Optional<DraftFileEditor> create(String file, WorkbenchContext context) {
         return Optional.ofNullable(
-                switch (extension(file)) {
+                switch (editorType(file)) {
                     case ".bpmn" ->
                         new ProcessEditor(
                                 context.people().departments(),
@@ -22,6 +23,11 @@ final class FileEditorFactory {
                     case ".properties" -> new TranslationEditor();
                     default -> null;
                 });
+    }
+
+    /** Returns the extension that selects the editor. A module's declaration is edited as a form. */
+    static String editorType(String file) {
+        return ModelFiles.isDeclaration(file) ? ".form" : extension(file);
     }
 
     /** Returns the file extension, including the dot. */

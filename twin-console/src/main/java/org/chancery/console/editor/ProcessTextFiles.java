@@ -35,8 +35,14 @@ final class ProcessTextFiles {
         return name.matches() ? ofProcess(files, name.group(1)) : new ProcessTextFiles(files, Map.of("text", file));
     }
 
-    /** Returns the texts of a process that uses the form, or otherwise the first set of texts. */
+    /**
+     * Returns the texts of a process that uses the form, or otherwise the first set of texts. A declaration uses those of
+     * the pack's main process.
+     */
     static ProcessTextFiles ofForm(ModelFiles files, String file) {
+        if (ModelFiles.isDeclaration(file) && files.manifest().isPresent()) {
+            return ofProcess(files, files.manifest().get().process());
+        }
         String reference = "formRef=\"" + formId(files.texts().get(file)) + '"';
         List<String> users = files.filterBySuffix(".bpmn").values().stream()
                 .filter(process -> process.contains(reference))

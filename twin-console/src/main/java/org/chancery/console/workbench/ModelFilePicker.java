@@ -7,8 +7,11 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.upload.Upload;
 import com.vaadin.flow.component.upload.UploadI18N;
+import java.util.stream.Stream;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.DraftService;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 
 /** Accepts uploaded files or archives, and lists them with any conversions applied. */
 class ModelFilePicker extends Div {
@@ -20,7 +23,10 @@ class ModelFilePicker extends Div {
     ModelFilePicker() {
         addClassName("file-choice");
         Upload upload = new Upload(new ModelUploadHandler(this::addFile, () -> showError(text("too-large"))));
-        upload.setAcceptedFileTypes(".bpmn", ".dmn", ".form", ".properties", ".scenario", ".json", ".md", ".zip");
+        upload.setAcceptedFileTypes(Stream.concat(
+                        Stream.of(".bpmn", ".dmn", ".form", ".properties", ".scenario", ".json", ".md", ".zip"),
+                        EngineModules.collect(EngineModule::declarationSuffixes).stream())
+                .toArray(String[]::new));
         upload.setMaxFileSize(DraftService.MAX_TOTAL_BYTES);
         upload.setI18n(i18n());
         upload.addFileRejectedListener(rejected -> showError(rejected.getErrorMessage()));
