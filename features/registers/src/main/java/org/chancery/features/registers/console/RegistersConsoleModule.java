@@ -1,0 +1,57 @@
+package org.chancery.features.registers.console;
+
+import java.util.List;
+import java.util.Set;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.security.FeatureApi;
+import org.chancery.console.shell.ConsoleModule;
+import org.chancery.console.shell.NavigationItem;
+import org.chancery.engine.Actor;
+import org.chancery.features.registers.RegisterService;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.http.MediaType;
+
+/** Connects registers to the application: links, the case panel and the API's public paths. */
+@Configuration(proxyBeanMethods = false)
+class RegistersConsoleModule implements ConsoleModule {
+
+    @Bean
+    static FeatureApi registersApi() {
+        return new FeatureApi(
+                "/api/registers",
+                List.of(
+                        "/api/registers",
+                        "/api/registers/*/entries",
+                        "/api/registers/*/entry",
+                        "/api/registers/*/history",
+                        "/api/registers/*/extract"),
+                List.of(MediaType.valueOf("text/csv")));
+    }
+
+    /** Returns the signed-in user, or the anonymous visitor. */
+    static Actor reader() {
+        return CurrentUser.find().map(user -> user.account().actor()).orElse(RegisterService.ANONYMOUS);
+    }
+
+    @Override
+    public List<NavigationItem> navigationItems() {
+        return List.of(new NavigationItem(
+                "registers.title", "registers", NavigationItem.Group.TRUST, "list", Set.of(Actor.Role.values())));
+    }
+
+    @Override
+    public List<PublicLink> publicLinks() {
+        return List.of(new PublicLink("registers.public", "registers"));
+    }
+
+    @Override
+    public List<String> stylesheets() {
+        return List.of("registers.css");
+    }
+
+    @Override
+    public List<CasePanel> casePanels() {
+        return List.of(new StatusExtractPanel());
+    }
+}
