@@ -35,7 +35,8 @@ class RegisterFormatterTest {
                         Set.of(),
                         Set.of(),
                         Set.of(),
-                        new TreeMap<>()),
+                        new TreeMap<>(),
+                        List.of()),
                 Map.of("option.colours.b", "Black", "field.dose", "Dose"),
                 key -> messages.getTranslation(key, Locale.ENGLISH));
         Map<String, Object> values = Map.of(
