@@ -19,6 +19,7 @@ import org.chancery.engine.conformance.ProcessNode.Flow;
 import org.chancery.engine.conformance.ProcessNode.Kind;
 import org.chancery.engine.conformance.ProcessNode.Trigger;
 import org.chancery.engine.expression.DecisionOutcome;
+import org.chancery.engine.template.TemplateTask;
 
 /** Simulates a past case under a plan. Follows BPMN 2.0 chapter 13, or the engine where the two differ. */
 final class CaseSimulator {
@@ -164,7 +165,9 @@ final class CaseSimulator {
 
     private void executeTask(SimulationToken token) {
         ElementDetails detail = plan.detail(token.node);
-        if (detail.hasJavaHandler() || detail.external()) {
+        if (detail.hasJavaHandler()
+                || detail.external()
+                || plan.template(token.node).filter(TemplateTask::throwsErrors).isPresent()) {
             var visible = token.variables.visible();
             evaluator.consumeBudget(visible.size(), token.node.id());
             outcome.handlerInputs

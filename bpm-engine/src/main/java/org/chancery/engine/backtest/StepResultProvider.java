@@ -136,6 +136,9 @@ final class StepResultProvider {
                 if (!wasRecorded
                         || !originalModel.template(node).equals(Optional.of(task))
                         || !Collections.disjoint(changedOutputs, task.outputs().keySet())) {
+                    if (task.throwsErrors()) { // whether it would succeed depends on data outside the case
+                        throw new UndecidedException(Reason.UNKNOWN_HANDLER, node.id());
+                    }
                     changedOutputs.addAll(task.outputs().keySet());
                     if (task instanceof SetDeadlineTask deadline && deadline.showAs() != SetDeadlineTask.Display.NONE) {
                         throw new UndecidedException(Reason.CLOCK, node.id());

@@ -18,8 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.chancery.engine.Actor;
+import org.chancery.engine.BacktestService;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PermitFixture;
 import org.chancery.features.registers.RegisterFixture.Filed;
 import org.chancery.features.registers.RegisterService.Change;
@@ -203,6 +205,36 @@ class RegisterStepsTest {
         assertThat(node.latest("K-1").erased()).containsExactly("owner");
         assertThat(node.file("update", "K-1", "size", 2).error()).isEmpty();
         assertThatThrownBy(() -> node.file("find", "K-1")).hasMessageContaining("value.erased");
+    }
+
+    @Test
+    void backtestDoesNotAssumeThatAChangedTaskWouldSucceed() {
+        node.file("createOrFail", "M-1", "size", 1);
+        String bpmn = ParcelPack.files("closed").texts().get("parcels.bpmn");
+        String otherKey = """
+                $0<camunda:inputOutput><camunda:inputParameter name='parcel'>M-2</camunda:inputParameter>
+                </camunda:inputOutput>""";
+
+        assertThat(undecided(bpmn)).isZero();
+        assertThat(List.of(
+                        bpmn.replace("createEntry", "updateEntry"),
+                        bpmn.replace("area=size, street", "area=size"),
+                        bpmn.replaceAll("createEntry}'><extensionElements>", otherKey)))
+                .extracting(RegisterStepsTest::undecided)
+                .containsExactly(1, 1, 1);
+    }
+
+    /** Backtests the latest case of the process {@code createOrFail}. */
+    private static int undecided(String draft) {
+        BacktestService backtests = node.engine.service(BacktestService.class);
+        ModelFiles files = ParcelPack.files("closed").with(Map.of("parcels.bpmn", draft));
+        String run =
+                backtests.start(AUDITOR, new BacktestService.Request("createOrFail", files, Instant.EPOCH, 1, false));
+        return Awaitility.await()
+                .until(() -> backtests.get(AUDITOR, run).result(), Optional::isPresent)
+                .orElseThrow()
+                .summary()
+                .undecided();
     }
 
     @Test
