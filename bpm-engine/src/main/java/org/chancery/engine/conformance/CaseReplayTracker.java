@@ -77,9 +77,7 @@ final class CaseReplayTracker {
 
     /** Finishes the entry and returns its findings. */
     List<CheckerFinding> endEntry() {
-        if (!replay.isUncheckable()) { // otherwise the modules have not seen its tasks
-            modules.findings(name, lastLeaf()).forEach(replay.findings()::add);
-        }
+        modules.findings(name, lastLeaf()).forEach(replay.findings()::add);
         replay.endOfRecord();
         return replay.findings().drainNew();
     }

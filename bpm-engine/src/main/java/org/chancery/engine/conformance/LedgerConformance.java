@@ -153,12 +153,11 @@ public final class LedgerConformance {
             } else if (ParsedEntry.isCaseStep(step)) {
                 affected.get(step.caseName()).apply(step);
             }
-            modules.add(
-                    step,
-                    step.type(),
-                    running.flatMap(tracker -> tracker.replay().startedTask()));
+            Optional<CaseReplayer> replay = running.map(CaseReplayTracker::replay);
+            boolean uncheckable = replay.filter(CaseReplayer::isUncheckable).isPresent();
+            modules.add(step, step.type(), replay.flatMap(CaseReplayer::startedTask), uncheckable);
             if (running.filter(CaseReplayTracker::hasEnded).isPresent()) {
-                modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty());
+                modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty(), uncheckable);
             }
         }
         found.addAll(modules.endRecord());

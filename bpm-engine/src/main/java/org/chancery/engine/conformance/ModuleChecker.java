@@ -36,6 +36,7 @@ public interface ModuleChecker {
      * @param caseName the case's pseudonym; empty if it has none
      * @param members its JSON members
      * @param task for the start of a task that calls a handler or template, what the model says about it
+     * @param uncheckable whether its case can no longer be replayed, so that the starts of its tasks are unknown
      */
     record Event(
             long leaf,
@@ -44,7 +45,8 @@ public interface ModuleChecker {
             String type,
             String caseName,
             Map<String, Object> members,
-            Optional<Task> task) {
+            Optional<Task> task,
+            boolean uncheckable) {
 
         /** Returns a member; empty if it is missing or not a string. */
         public String text(String member) {

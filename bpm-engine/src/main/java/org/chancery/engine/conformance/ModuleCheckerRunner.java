@@ -48,9 +48,9 @@ final class ModuleCheckerRunner {
         }
     }
 
-    void add(RecordStep step, String type, Optional<ModuleChecker.Task> task) {
+    void add(RecordStep step, String type, Optional<ModuleChecker.Task> task, boolean uncheckable) {
         events.add(new ModuleChecker.Event(
-                step.leaf(), step.number(), step.recorded(), type, step.caseName(), step.members(), task));
+                step.leaf(), step.number(), step.recorded(), type, step.caseName(), step.members(), task, uncheckable));
     }
 
     /** Checks the events that were added, and returns the findings that belong to no case. */

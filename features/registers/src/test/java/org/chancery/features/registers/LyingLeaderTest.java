@@ -275,6 +275,40 @@ class LyingLeaderTest {
     }
 
     @Test
+    void wrongRootThatNamesACaseWhichCannotBeChecked() {
+        String hidden = hideModelOf(all("entry-held").getFirst());
+        Located root = all("state-root").getLast();
+        root.event()
+                .put("case", hidden)
+                .set("root", all("state-root").getFirst().event().get("root"));
+
+        assertThat(registerFindings()).containsExactly("register-root");
+    }
+
+    @Test
+    void holdOfACaseWhichCannotBeCheckedStillExplainsARefusal() {
+        hideModelOf(all("entry-held").getFirst());
+
+        assertThat(registerFindings()).isEmpty();
+    }
+
+    /** Makes the model of the event's case unavailable, and returns the case. */
+    private String hideModelOf(Located event) {
+        ObjectNode record = (ObjectNode) records.get(event.leaf());
+        return record.put("model", "A".repeat(43)).get("case").asText();
+    }
+
+    private List<String> registerFindings() {
+        LedgerConformance witness = new LedgerConformance(node::findModel);
+        return IntStream.range(0, records.size())
+                .mapToObj(leaf -> witness.read(leaf, bytes(leaf)))
+                .flatMap(List::stream)
+                .map(CheckerFinding::code)
+                .filter(code -> code.startsWith("register-"))
+                .toList();
+    }
+
+    @Test
     void unreadableEvent() {
         assertThat(findingsIf(all("entries-loaded").getFirst(), batch -> batch.put("entries", 7)))
                 .containsExactly("register-malformed");

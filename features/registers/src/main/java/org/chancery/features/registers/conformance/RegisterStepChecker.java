@@ -57,6 +57,8 @@ final class RegisterStepChecker {
             if (start.isPresent()) {
                 running = Optional.empty();
                 check(start.get(), event);
+            } else if (event.uncheckable()) {
+                trackHold(event); // the steps of other cases depend on it
             } else {
                 report.accept(event, "register-step");
             }
@@ -81,7 +83,6 @@ final class RegisterStepChecker {
 
     private void check(Event start, Event event) {
         Task task = start.task().orElseThrow();
-        String slot = slot(event);
         boolean isRefusal = event.type().equals("entry-refused");
         if (!isRefusal && !event.type().equals(EVENTS.get(task.template())) || !matchesModel(task, event)) {
             report.accept(start, "register-step");
@@ -98,10 +99,14 @@ final class RegisterStepChecker {
             return; // it may be out of date, and the register may be in another ledger
         }
         findViolation(task, event, isRefusal ? event.text("reason") : "").ifPresent(code -> report.accept(start, code));
+        trackHold(event);
+    }
+
+    private void trackHold(Event event) {
         if (event.type().equals("entry-held")) {
-            holders.put(slot, event.caseName());
+            holders.put(slot(event), event.caseName());
         } else if (event.type().equals("entry-released")) {
-            holders.remove(slot, event.caseName());
+            holders.remove(slot(event), event.caseName());
         }
     }
 
