@@ -32,6 +32,6 @@ public interface DeploymentExtension extends EngineModule {
             Map<String, FormSchema> forms,
             Map<String, FieldValidator> fieldChecks) {}
 
-    /** @param sharded whether the process has a jurisdiction, so that its cases may run outside the main shard */
+    /** @param sharded whether the process or a caller in its pack has a jurisdiction, so it may run in any shard */
     record Task(String file, String process, String element, TemplateTask template, boolean sharded) {}
 }

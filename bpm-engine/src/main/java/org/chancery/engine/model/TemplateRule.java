@@ -1,7 +1,9 @@
 package org.chancery.engine.model;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -59,11 +61,24 @@ final class TemplateRule implements ModelRule.ElementRule {
     /** Returns the configured tasks of a process. */
     static Stream<DeploymentExtension.Task> findTasks(ParsedDeployment.Process process) {
         Element root = process.scope().element();
-        boolean sharded = BpmnDom.property(root, ProcessMetadata.JURISDICTION).isPresent();
+        boolean sharded = mayRunInShard(process, new HashSet<>());
         return BpmnDom.walk(root)
                 .flatMap(element -> tryParse(element).stream()
                         .map(task -> new DeploymentExtension.Task(
                                 process.file().name(), process.key(), BpmnDom.idOf(element), task, sharded)));
+    }
+
+    /** Returns whether the process has a jurisdiction, or is called from one in its pack that may run in a shard. */
+    private static boolean mayRunInShard(ParsedDeployment.Process process, Set<String> visited) {
+        return BpmnDom.property(process.scope().element(), ProcessMetadata.JURISDICTION)
+                        .isPresent()
+                || visited.add(process.key())
+                        && process.files()
+                                .executableProcesses()
+                                .filter(caller -> BpmnDom.walk(caller.scope().element())
+                                        .anyMatch(call -> call.getAttribute("calledElement")
+                                                .equals(process.key())))
+                                .anyMatch(caller -> mayRunInShard(caller, visited));
     }
 
     /** Returns the name of the handler that an element calls. */

@@ -17,7 +17,7 @@ import org.chancery.engine.form.FormField;
  * @param indexes the fields by which entries can be searched
  * @param fileHash the field with the SHA-256 of a file in lower-case hex, against which readers can check their copy
  * @param writers the processes of other packs that may write
- * @param readers the processes of other packs that may read, if the register is not open
+ * @param readers the processes of other packs that may read personal values, or a closed register
  * @param overrideHolds the processes that may write an entry that another case holds
  * @param invariants FEEL conditions by name, which every version must meet
  */

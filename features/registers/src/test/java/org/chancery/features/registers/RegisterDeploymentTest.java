@@ -156,6 +156,34 @@ class RegisterDeploymentTest {
         assertThat(deploy(sharded("findEntry; lockEntry=false"))).isEmpty();
     }
 
+    @Test
+    void processThatIsCalledFromAJurisdictionMayNotLockEither() {
+        String caller = ParcelPack.process("create", false, "wait")
+                .replaceFirst("<camunda:property ", "<camunda:property name='jurisdiction' value='street'/>$0")
+                .replaceFirst("<userTask [^>]*>", """
+                        <callActivity id='create-1' calledElement='called'><extensionElements>
+                        <camunda:in source='parcel' target='parcel'/></extensionElements></callActivity>""");
+
+        assertThat(deploy(OWNER.with(ParcelPack.withProcesses(caller, ParcelPack.process("called", false, "holdEntry"))
+                        .texts())))
+                .containsExactly("entry-task.sharded");
+    }
+
+    @Test
+    void anotherPackReadsOnlyThePublicFieldsOfAnOpenRegister(@TempDir Path directory) {
+        ModelFiles curious =
+                ParcelPack.withProcesses(ParcelPack.process("bank", false, "findEntry; personalValues=x=owner"));
+        ModelFiles modest =
+                ParcelPack.withProcesses(ParcelPack.process("bank", false, "findEntry; entryValues=x=area"));
+
+        try (RegisterFixture open = new RegisterFixture(directory, "open")) {
+            open.engine.models().deploy(ANALYST, "pack", modest.resources());
+
+            assertThatThrownBy(() -> open.engine.models().deploy(ANALYST, "pack", curious.resources()))
+                    .hasMessageContaining("entry-task.no-right");
+        }
+    }
+
     private static ModelFiles sharded(String step) {
         String process = ParcelPack.process("create", false, step)
                 .replaceFirst("<camunda:property ", "<camunda:property name='jurisdiction' value='street'/>$0");

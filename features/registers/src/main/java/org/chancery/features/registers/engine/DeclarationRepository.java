@@ -32,10 +32,20 @@ record DeclarationRepository(Connection connection) {
             return all;
         }
 
-        boolean allows(String process, RegisterOperation operation) {
+        /** Returns whether the process may read the public fields. */
+        boolean allowsLookup(String process) {
+            return declaration.open()
+                    || writers().contains(process)
+                    || declaration.readers().contains(process);
+        }
+
+        /** Personal values need the owner's permission even in an open register. */
+        boolean allows(String process, RegisterTask task) {
             return writers().contains(process)
-                    || operation == RegisterOperation.FIND
-                            && (declaration.open() || declaration.readers().contains(process));
+                    || task.operation() == RegisterOperation.FIND
+                            && (declaration.readers().contains(process)
+                                    || declaration.open()
+                                            && task.personalValues().isEmpty());
         }
 
         boolean isCustodian(Actor actor) {

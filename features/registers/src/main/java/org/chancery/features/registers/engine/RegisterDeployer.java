@@ -97,7 +97,7 @@ final class RegisterDeployer {
         Optional<Declared> register = find(lookup.source());
         if (register.isEmpty()) {
             report.accept("entry-task.unknown-register", "");
-        } else if (pack.processes().stream().noneMatch(key -> register.get().allows(key, RegisterOperation.FIND))) {
+        } else if (pack.processes().stream().noneMatch(register.get()::allowsLookup)) {
             report.accept("entry-task.no-right", String.join(", ", pack.processes()));
         } else {
             lookup.prefill().values().stream()
@@ -128,7 +128,7 @@ final class RegisterDeployer {
             return;
         }
         RegisterDeclaration declaration = register.get().declaration();
-        if (!register.get().allows(task.process(), step.operation())) {
+        if (!register.get().allows(task.process(), step)) {
             report.accept("entry-task.no-right", task.process());
         }
         if (task.sharded() && step.locks()) {

@@ -48,7 +48,7 @@ final class RegisterStepExecutor {
             entries.lock(key); // first, because a deployment may change the declaration
         }
         declaration = read(main -> new DeclarationRepository(main).find(task.register()))
-                .filter(declared -> declared.allows(context.processKey(), task.operation()))
+                .filter(declared -> declared.allows(context.processKey(), task))
                 .orElseThrow(() -> rejection("register.no-right"))
                 .declaration();
         factory = new EntryFactory(declaration, context.config(), context.caseNumber());
