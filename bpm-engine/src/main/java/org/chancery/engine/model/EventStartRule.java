@@ -13,19 +13,20 @@ import org.chancery.engine.model.graph.BpmnNode;
 import org.w3c.dom.Element;
 
 /** Checks the start events that open a case without an application. */
-final class EventStartRule implements ModelRule.ElementRule {
+final class EventStartRule implements ModelRule {
 
     private static final Duration MIN_CYCLE = Duration.ofMinutes(1);
 
     @Override
-    public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element process) {
-        if (!BpmnDom.is(process, "process") || !BpmnDom.isExecutable(process)) {
-            return Stream.empty();
-        }
-        return file.graph().scopeOf(process).starts().stream()
+    public Stream<Finding> check(ParsedDeployment files) {
+        return files.executableProcesses().flatMap(EventStartRule::checkStarts);
+    }
+
+    private static Stream<Finding> checkStarts(ParsedDeployment.Process process) {
+        return process.scope().starts().stream()
                 .filter(start -> !start.definitions().isEmpty())
-                .flatMap(start -> findProblem(process, start).stream()
-                        .map(code -> ModelRule.finding(file, start.element(), code, Map.of())));
+                .flatMap(start -> findProblem(process.scope().element(), start).stream()
+                        .map(code -> ModelRule.finding(process.file(), start.element(), code, Map.of())));
     }
 
     private static Optional<String> findProblem(Element process, BpmnNode start) {
