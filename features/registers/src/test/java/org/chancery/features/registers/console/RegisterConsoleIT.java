@@ -323,7 +323,7 @@ class RegisterConsoleIT {
         assertThat(page.locator("tbody tr")).hasCount(1);
         screens.check(page, "search", "zh-CN");
         page.locator("tbody a").click();
-        assertThat(page.locator(".entry-current dd")).hasText(new String[] {KEY, "150", "Elm", OWNER});
+        assertThat(page.locator(".entry-current dd")).hasText(new String[] {KEY, "150", "Elm", "–", OWNER});
         assertThat(page.locator(".screen")).containsText("有办件正在办理此条目");
         assertThat(page.locator(".entry-history")).containsText("面积：120 → 150");
         page.getByText("新版本自 2030-01-01 起生效").click();

@@ -1,4 +1,4 @@
-package org.chancery.features.registers.console;
+package org.chancery.features.registers;
 
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
