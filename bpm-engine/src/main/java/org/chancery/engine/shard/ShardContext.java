@@ -89,14 +89,14 @@ public final class ShardContext {
     }
 
     /**
-     * Runs the transaction that submits a case.
+     * Runs the transaction that submits a case, and repeats it if it loses a lock conflict.
      *
      * @throws EngineException.NotPermitted with {@link #WRONG_SHARD} if another shard owns the jurisdiction
      */
     public <T> T submit(TransactionRunner transactions, String jurisdiction, Function<Connection, T> submission) {
         return withLock(
                 submissionLock.readLock(),
-                () -> transactions.run(connection -> {
+                () -> transactions.runWithRetry(connection -> {
                     String owner = jurisdictions(connection).owner(jurisdiction);
                     if (!owner.equals(name)) {
                         throw new EngineException.NotPermitted(WRONG_SHARD, Map.of("shard", owner));

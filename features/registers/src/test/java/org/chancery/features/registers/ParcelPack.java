@@ -61,6 +61,8 @@ public final class ParcelPack {
                                 "findEntry; entryValues=foundArea=area; personalValues=foundOwner=owner; validOn=day"),
                         process("reserve", true, "holdEntry", "wait", UPDATE),
                         process("pause", true, "holdEntry", "releaseEntry", "wait"),
+                        process("pair", true, "holdEntry", "holdEntry")
+                                .replaceFirst("'entryKey' value='parcel'", "'entryKey' value='street'"),
                         process("seize", true, UPDATE),
                         process("certify", true, "issueDocument; documentType=title"),
                         process(

@@ -172,6 +172,18 @@ class RegisterStepsTest {
     }
 
     @Test
+    void casesThatLockTwoEntriesInOppositeOrderAllStart() {
+        List<CompletableFuture<String>> racers = IntStream.range(0, 8)
+                .mapToObj(i -> CompletableFuture.supplyAsync(
+                        () -> node.file("pair", "N-" + i % 2, "street", "N-" + (i + 1) % 2)
+                                .error(),
+                        Thread.ofPlatform()::start))
+                .toList();
+
+        assertThat(racers.stream().map(CompletableFuture::join)).containsOnly("");
+    }
+
+    @Test
     void onlyTheCustodianAndAuditorsReadAClosedRegister() {
         node.file("create", "I-1", "size", 1, "name", "马示例");
 
