@@ -30,6 +30,7 @@ import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
 import org.chancery.perf.ledger.LedgerBenchOptions;
 import org.chancery.perf.notifications.NotificationBench;
+import org.chancery.perf.registers.ErasureBench;
 import org.chancery.perf.registers.RegistersBench;
 import org.chancery.perf.scenario.ScenariosBench;
 import org.chancery.testkit.Tool;
@@ -171,6 +172,11 @@ public final class BenchLauncher {
     void records(@Parameters(defaultValue = "20") int cases, @Parameters(arity = "0..1") Optional<Path> file)
             throws Exception {
         RecordSizeBench.run(cases, file);
+    }
+
+    @Command
+    int erasure(@Parameters(defaultValue = "1000000") int subjects) throws Exception {
+        return reportTargets(ErasureBench.run(keptDirectory("erasure"), subjects));
     }
 
     @Command
