@@ -53,6 +53,9 @@ class LyingLeaderTest {
         node.file("create", "A", "size", 6);
         node.load(false, "number,area\nB,1\nC,1\n");
         node.engine.runBackgroundTasks();
+        node.file("update", "C", "size", 2, "day", "9999-01-01");
+        node.file("close", "C");
+        node.engine.runBackgroundTasks();
         honest = node.records();
     }
 
@@ -113,7 +116,8 @@ class LyingLeaderTest {
         ObjectNode entry = (ObjectNode) written.get("entry");
         change.accept(entry);
         byte[] json = CanonicalJson.write(JsonCodec.read(entry.toString(), Map.class));
-        ((ObjectNode) written).put("value", entry.get("version") + " active " + Sha256.base64Url(json));
+        String state = entry.get("change").asText().equals("CLOSE") ? " closed " : " active ";
+        ((ObjectNode) written).put("value", entry.get("version") + state + Sha256.base64Url(json));
     }
 
     @Test
@@ -213,6 +217,21 @@ class LyingLeaderTest {
                         write -> forge(
                                 write, entry -> entry.withObject("/values").put("area", -1))))
                 .containsExactly("register-invariant");
+    }
+
+    @Test
+    void backdatedClosingOfAVersionThatHasNotBegun() {
+        assertThat(findingsIf(
+                        all("entry-written").getLast(),
+                        write -> forge(write, entry -> entry.put("validFrom", "2020-01-01"))))
+                .containsExactly("register-entry");
+    }
+
+    @Test
+    void updateThatBeginsBeforeItsPredecessor() {
+        assertThat(findingsIf(
+                        all("entry-written").getLast(), write -> forge(write, entry -> entry.put("change", "UPDATE"))))
+                .containsExactly("register-outcome", "register-entry");
     }
 
     @Test

@@ -84,6 +84,19 @@ class RegisterStepsTest {
     }
 
     @Test
+    void closingCancelsAVersionThatHasNotBegun() {
+        node.file("create", "O-1", "size", 10, "day", "2020-01-01");
+        node.file("update", "O-1", "size", 20, "day", "9999-01-01");
+
+        assertThat(node.file("update", "O-1", "size", 30).error()).isEqualTo("invalid");
+        assertThat(node.file("close", "O-1", "day", "2021-01-01").error()).isEqualTo("invalid");
+        assertThat(node.file("close", "O-1").error()).isEmpty();
+        assertThat(area("O-1", "2021-01-01", Optional.empty())).contains("10");
+        assertThat(area("O-1", "9999-01-01", Optional.empty())).contains("closed");
+        assertThat(node.file("create", "O-1", "size", 30).error()).isEmpty();
+    }
+
+    @Test
     void errorThatNothingCatchesRejectsTheCommand() {
         node.file("create", "C-1", "size", 10);
         node.engine.runBackgroundTasks();

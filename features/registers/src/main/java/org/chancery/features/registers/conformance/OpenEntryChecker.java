@@ -1,5 +1,6 @@
 package org.chancery.features.registers.conformance;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import org.chancery.features.registers.conformance.WitnessState.Rules;
 import org.chancery.ledger.Sha256;
 
 /** Checks the published document of an entry against its map value, its predecessor and the invariants. */
-record OpenEntryChecker(WitnessState state, Rules rules, String register, String slot) {
+record OpenEntryChecker(WitnessState state, Rules rules, String register, String slot, Instant recorded) {
 
     /**
      * Remembers the document for the next version, and returns the code of a finding.
@@ -32,7 +33,7 @@ record OpenEntryChecker(WitnessState state, Rules rules, String register, String
         if (!expected.equals(value)
                 || !register.equals(document.get("register"))
                 || !slot.equals(WitnessState.slotOfKey(register, (String) document.get("key")))
-                || previous.filter(old -> validFrom(document).isBefore(validFrom(old)))
+                || previous.filter(old -> beginsTooEarly(validFrom(document), validFrom(old), closed))
                         .isPresent()) {
             return Optional.of("register-entry");
         }
@@ -45,6 +46,11 @@ record OpenEntryChecker(WitnessState state, Rules rules, String register, String
         return closed || rules.invariants().values().stream().allMatch(condition -> holds(condition, scope))
                 ? Optional.empty()
                 : Optional.of("register-invariant");
+    }
+
+    /** A closing may cancel a version that has not begun. The office's zone is unknown, so today is the earliest anywhere. */
+    private boolean beginsTooEarly(LocalDate day, LocalDate previous, boolean closed) {
+        return day.isBefore(previous) && (!closed || day.isBefore(LocalDate.ofInstant(recorded, ZoneOffset.MIN)));
     }
 
     private static LocalDate validFrom(Map<?, ?> document) {

@@ -170,7 +170,7 @@ final class RegisterChecker implements ModuleChecker {
         }
         Rules rules = state.summary().registers().get(event.text("register"));
         if (rules != null && rules.open()) {
-            new OpenEntryChecker(state, rules, event.text("register"), slot)
+            new OpenEntryChecker(state, rules, event.text("register"), slot, event.recorded())
                     .check(before, value, written.get("entry"))
                     .ifPresent(code -> report(event, code));
         } else if (rules == null) {

@@ -57,7 +57,7 @@ record EntryFactory(
     /**
      * @param changes new values by field; null empties a field, and a personal one needs a {@link PersonalValue}. Other
      *     fields keep their values, unless the entry is new or closed.
-     * @param validFrom by default today; a correction keeps the day of the version that it replaces
+     * @param validFrom by default today; a correction keeps the day of the version that it replaces. Only a closing may begin before the latest version, which it then cancels, and not before today.
      * @throws InvalidInput with every problem
      */
     EntryVersion next(
@@ -84,6 +84,7 @@ record EntryFactory(
                 .forEach(name -> problems.add(new Problem(name, "field.unknown", Map.of())));
         LocalDate day = change == Change.CORRECT ? latest.orElseThrow().validFrom() : validFrom.orElseGet(this::today);
         latest.map(EntryVersion::validFrom)
+                .map(first -> change == Change.CLOSE && first.isAfter(today()) ? today() : first)
                 .filter(day::isBefore)
                 .ifPresent(first ->
                         problems.add(new Problem("validFrom", "register.earlier", Map.of("day", first.toString()))));
