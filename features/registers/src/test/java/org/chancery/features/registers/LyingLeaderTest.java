@@ -205,7 +205,7 @@ class LyingLeaderTest {
 
     @Test
     void writeByAServiceWithoutTheRight() {
-        all("register-declared").getFirst().event().putArray("writers").add("create");
+        all("register-declared").getFirst().event().putArray("processes").add("create");
 
         assertThat(findingsAt(all("entry-written").get(1))).containsExactly("register-right");
     }
@@ -245,6 +245,23 @@ class LyingLeaderTest {
     @Test
     void declarationWithoutItsFile() {
         assertThat(findingsIf(all("register-declared").getFirst(), declared -> declared.put("file", "other")))
+                .containsExactly("register-undeployed");
+    }
+
+    @Test
+    void declarationWithWeakerRulesThanItsFile() {
+        assertThat(findingsIf(
+                        all("register-declared").getFirst(),
+                        declared -> declared.put(
+                                "text", declared.get("text").asText().replace("area > 0", "true"))))
+                .containsExactly("register-undeployed");
+    }
+
+    @Test
+    void declarationThatCountsAnotherPacksProcessAsItsOwn() {
+        assertThat(findingsIf(
+                        all("register-declared").getFirst(),
+                        declared -> declared.withArray("processes").add("stranger")))
                 .containsExactly("register-undeployed");
     }
 

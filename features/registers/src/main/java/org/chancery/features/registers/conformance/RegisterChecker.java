@@ -1,5 +1,7 @@
 package org.chancery.features.registers.conformance;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,9 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.chancery.audit.conformance.CheckerStateStore;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.ModuleChecker;
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.registers.conformance.WitnessState.Load;
 import org.chancery.features.registers.conformance.WitnessState.MapChange;
 import org.chancery.features.registers.conformance.WitnessState.Rules;
@@ -95,29 +100,44 @@ final class RegisterChecker implements ModuleChecker {
         }
     }
 
+    /** Takes the rules from the file's text, which must be the one that the same record deploys. */
     private void declare(Event event, List<Event> record) {
         String register = event.text("register");
+        String text = event.text("text");
+        List<String> processes = texts(event, "processes");
+        List<Event> deployed =
+                record.stream().filter(other -> other.type().equals("deployed")).toList();
         if (!register.matches(NAME)
-                || record.stream()
-                        .noneMatch(other -> other.type().equals("deployed")
-                                && other.text("resource").equals(register + ".register")
-                                && other.text("model").equals(event.text("file")))) {
+                || !ModelFiles.hash(text).equals(event.text("file"))
+                || deployed.stream()
+                        .noneMatch(other -> other.text("resource").equals(register + ".register")
+                                && other.text("model").equals(event.text("file")))
+                || !deployed.stream()
+                        .map(other -> other.text("process"))
+                        .toList()
+                        .containsAll(processes)) {
             report(event, "register-undeployed");
         }
         put(WitnessState.slotOfKey("#register", register), event.text("file"));
+        state.summary().registers().put(register, parseRules(text, processes));
+    }
+
+    private static Rules parseRules(String declaration, List<String> processes) {
+        JsonNode rules =
+                JsonCodec.parse(declaration.getBytes(StandardCharsets.UTF_8)).path("register");
         Map<String, String> invariants = new TreeMap<>();
-        ((Map<?, ?>) event.members().get("invariants"))
-                .forEach((name, condition) -> invariants.put((String) name, (String) condition));
-        state.summary()
-                .registers()
-                .put(
-                        register,
-                        new Rules(
-                                (Boolean) event.members().get("open"),
-                                texts(event, "writers"),
-                                texts(event, "readers"),
-                                texts(event, "overrideHolds"),
-                                invariants));
+        rules.path("invariants").forEachEntry((name, condition) -> invariants.put(name, condition.asText()));
+        return new Rules(
+                rules.path("visibility").asText().equals("open"),
+                Stream.concat(processes.stream(), texts(rules.path("writers")).stream())
+                        .toList(),
+                texts(rules.path("readers")),
+                texts(rules.path("overrideHolds")),
+                invariants);
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 
     private void approve(Event event) {

@@ -32,7 +32,7 @@ final class DeclarationParser {
 
     private static final int MAX_LENGTH = 60_000;
 
-    /** The rules are published in the deployment's record. */
+    /** Witnesses keep the rules in memory. */
     private static final int MAX_RULES_LENGTH = 4_000;
 
     private static final int MAX_INDEXES = 5;

@@ -267,11 +267,8 @@ final class RegisterDeployer {
                 new BusinessTransition("register-declared", now())
                         .with("register", declaration.name())
                         .with("file", ModelFiles.hash(next.file()))
-                        .with("open", declaration.open())
-                        .with("writers", next.writers())
-                        .with("readers", declaration.readers())
-                        .with("overrideHolds", declaration.overrideHolds())
-                        .with("invariants", declaration.invariants()));
+                        .with("text", next.file())
+                        .with("processes", next.processes()));
     }
 
     private static Instant now() {
