@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.value.CaseValueCodec;
 import org.springframework.web.context.support.WebApplicationContextUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,7 +49,7 @@ final class FormLookupConnector {
                     .map(choice -> Map.of(
                             "key", choice.key(),
                             "description", choice.description(),
-                            "columns", CaseValueCodec.toPlain(choice.columns())))
+                            "columns", choice.columns()))
                     .toList();
         } catch (EngineException unavailable) {
             return List.of(); // the user can still type the key, and submitting reports the outage

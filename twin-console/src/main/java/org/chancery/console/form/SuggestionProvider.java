@@ -14,6 +14,6 @@ public interface SuggestionProvider {
      */
     List<Suggestion> suggest(Actor user, String source, String prefix);
 
-    /** @param columns the case values that the form may copy into other fields */
+    /** @param columns the values that the form may copy into other fields, as JSON types */
     record Suggestion(String key, String description, Map<String, Object> columns) {}
 }

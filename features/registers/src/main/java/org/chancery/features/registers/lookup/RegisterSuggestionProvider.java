@@ -13,6 +13,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Entry;
 import org.springframework.stereotype.Component;
@@ -50,6 +51,7 @@ record RegisterSuggestionProvider(Engine engine) implements SuggestionProvider {
                 .filter(Objects::nonNull)
                 .map(CaseValues::toText)
                 .collect(Collectors.joining(" · "));
+        columns.replaceAll((key, value) -> RegisterField.toJson(value));
         return new Suggestion(entry.key(), description, columns);
     }
 }
