@@ -73,6 +73,7 @@ public final class RegistersBench {
             ConformanceService.of(node.ledger().witnesses()).startChecking(engine::newConformanceChecker);
             RegistersBench bench = new RegistersBench(engine, entries);
             bench.load(bench.writeFile(directory.resolve("parcels.csv")));
+            bench.awaitRoot();
             bench.awaitWitnesses();
             bench.query();
             return bench.missed;
@@ -125,18 +126,22 @@ public final class RegistersBench {
                                 .filter(statement -> statement.head().size() >= size)
                                 .count()
                         == engine.ledger().witnesses().status().size());
-        System.out.printf("witnesses finish %.0f s later%n", Timing.secondsSince(start));
+        System.out.printf("witnesses finish %.0f s after that%n", Timing.secondsSince(start));
         expect(
                 witnesses.conformanceStatements().stream()
                         .allMatch(statement -> statement.findings().isEmpty()),
                 "witnesses find nothing");
     }
 
-    private void query() {
+    private void awaitRoot() {
         RegisterService registers = engine.service(RegisterService.class);
         long start = System.nanoTime();
         new RetryingClient(TIMEOUT).call(() -> registers.extract(PROPOSER, REGISTER, key(entries - 1)));
-        System.out.printf("a root covers the last row %.0f s after that%n", Timing.secondsSince(start));
+        System.out.printf("a root covers the last row %.0f s later%n", Timing.secondsSince(start));
+    }
+
+    private void query() {
+        RegisterService registers = engine.service(RegisterService.class);
         measure(
                 "lookup",
                 10,

@@ -56,11 +56,15 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
         return rows.stream().map(row -> planner.plan(row).report()).reduce(Report.EMPTY, Report::plus);
     }
 
+    /** @param load empty for a dry run */
     private RowPlanner planner(Connection connection, RegisterDeclaration register, boolean update, String load) {
+        EntryRepository entries = new EntryRepository(connection, register.name());
         return new RowPlanner(
                 new EntryFactory(register, context.config(), load),
-                new EntryRepository(connection, register.name()),
-                update);
+                entries,
+                update,
+                load.isEmpty() && entries.isEmpty(),
+                entries.hasHolds());
     }
 
     @Override

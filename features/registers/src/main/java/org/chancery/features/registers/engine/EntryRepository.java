@@ -208,6 +208,16 @@ record EntryRepository(Connection connection, String register) {
                 encode(key));
     }
 
+    boolean isEmpty() {
+        return Jdbc.first(connection, "select 1 from CH_REGISTER_ENTRY where REGISTER_ = ? limit 1", row -> 1, register)
+                .isEmpty();
+    }
+
+    boolean hasHolds() {
+        return Jdbc.first(connection, "select 1 from CH_REGISTER_HOLD where REGISTER_ = ? limit 1", row -> 1, register)
+                .isPresent();
+    }
+
     void hold(String key, String caseNumber) {
         Jdbc.update(
                 connection,

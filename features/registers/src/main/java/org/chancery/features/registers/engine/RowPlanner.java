@@ -19,8 +19,10 @@ import org.chancery.features.registers.RegisterService.Change;
  * Decides what a row of a load does to the register as it is now. The dry run and the real load both use it.
  *
  * @param update whether a row may change an entry that exists
+ * @param staysEmpty whether the register has no entries and gets none from this planner, which saves a query per row
+ * @param hasHolds whether any entry is held; if not, that saves another
  */
-record RowPlanner(EntryFactory factory, EntryRepository entries, boolean update) {
+record RowPlanner(EntryFactory factory, EntryRepository entries, boolean update, boolean staysEmpty, boolean hasHolds) {
 
     /** @param next the version to write; empty if the row is invalid or changes nothing */
     record Plan(Report report, Optional<EntryVersion> latest, Optional<EntryVersion> next) {}
@@ -28,7 +30,7 @@ record RowPlanner(EntryFactory factory, EntryRepository entries, boolean update)
     Plan plan(Row row) {
         String keyField = factory.declaration().key();
         String key = row.cells().getOrDefault(keyField, "");
-        Optional<EntryVersion> latest = entries.findLatest(key);
+        Optional<EntryVersion> latest = staysEmpty ? Optional.empty() : entries.findLatest(key);
         Optional<EntryVersion> active = latest.filter(entry -> !entry.closed());
         try {
             Optional<LocalDate> validFrom = Optional.ofNullable(row.cells().get(RegisterLoadService.VALID_FROM))
@@ -41,7 +43,7 @@ record RowPlanner(EntryFactory factory, EntryRepository entries, boolean update)
             if (active.isPresent() && !update) {
                 throw new InvalidInput(keyField, "load.exists", Map.of());
             }
-            if (entries.findHolder(key).isPresent()) {
+            if (hasHolds && entries.findHolder(key).isPresent()) {
                 throw new InvalidInput(keyField, "load.held", Map.of());
             }
             int updated = active.isPresent() ? 1 : 0;

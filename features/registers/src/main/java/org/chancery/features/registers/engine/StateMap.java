@@ -11,9 +11,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.gate.BusinessTransition;
@@ -25,6 +28,7 @@ import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Hash;
+import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.proof.SparseMerkleMap;
@@ -46,12 +50,19 @@ final class StateMap implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StateMap.class);
 
     private static final String SIZE = "size";
-    private static final int MAX_PAGES_IN_MEMORY = 8_000;
+    private static final int MAX_PAGES_IN_MEMORY = 4_000;
+    private static final int MAX_BATCH_SIZE = 100_000;
     private static final int CACHE_MEGABYTES = 8;
     private static final Duration TIME_SLICE = Duration.ofSeconds(2);
 
+    /** Reading one old record costs as much as reading its whole bundle. */
+    private static final int RECORDS_PER_READ = 32;
+
     /** An unchanged root is recorded again after this time, so that extracts stay recent. */
     private static final Duration REFRESH = Duration.ofMinutes(10);
+
+    /** The size while a batch is partly stored. It exceeds any root's size, so an abandoned batch causes a rebuild. */
+    private static final long INCOMPLETE = Long.MAX_VALUE;
 
     private final Ledger ledger;
     private final TransactionRunner transactions;
@@ -70,6 +81,12 @@ final class StateMap implements AutoCloseable {
     private record RecordedRoot(long size, String root, UUID record, Instant at) {}
 
     private record Update(Hash slot, String value) {}
+
+    /**
+     * @param values the last value of each slot that changed, in slot order
+     * @param end the index after its last record
+     */
+    private record Batch(SortedMap<byte[], String> values, long end) {}
 
     /**
      * @param proof an ICS-23 proof of the value, or of its absence
@@ -137,13 +154,10 @@ final class StateMap implements AutoCloseable {
         }
         Instant now = clock.instant();
         long end = ledger.head().size();
-        long deadline = System.nanoTime() + TIME_SLICE.toNanos();
-        SparseMerkleMap next = open();
-        long leaf = Math.max(size, unchangedUntil);
-        boolean changed = false;
-        for (; leaf < end && next.pagesInMemory() < MAX_PAGES_IN_MEMORY && System.nanoTime() < deadline; leaf++) {
-            changed |= apply(leaf, next);
-        }
+        Batch batch = readBatch(Math.max(size, unchangedUntil), end);
+        SparseMerkleMap next = apply(batch);
+        long leaf = batch.end();
+        boolean changed = !batch.values().isEmpty();
         if (!changed) {
             unchangedUntil = leaf;
         }
@@ -165,19 +179,15 @@ final class StateMap implements AutoCloseable {
 
     /** Brings the stored pages to a recorded root; false if that needs another call. */
     private boolean catchUp(RecordedRoot target) {
-        if (size > target.size()) { // the ledger was restored from a backup, or the database is being replayed
+        if (size > target.size()) { // after an abandoned batch or a restore, or while the database is replayed
             clear();
         }
         long deadline = System.nanoTime() + TIME_SLICE.toNanos();
-        SparseMerkleMap map = open();
         while (size < target.size() && System.nanoTime() < deadline) {
-            long leaf = size;
-            while (leaf < target.size() && map.pagesInMemory() < MAX_PAGES_IN_MEMORY && System.nanoTime() < deadline) {
-                apply(leaf++, map);
-            }
-            store(map, leaf);
+            Batch batch = readBatch(size, target.size());
+            store(apply(batch), batch.end());
         }
-        if (size == target.size() && !rebuilt && !map.root().base64().equals(target.root())) {
+        if (size == target.size() && !rebuilt && !open().root().base64().equals(target.root())) {
             LOG.warn("The state map does not match the root at size {}, and is rebuilt from the ledger", size);
             rebuilt = true; // if it still differs, the recorded root is wrong, which witnesses report
             clear();
@@ -185,9 +195,35 @@ final class StateMap implements AutoCloseable {
         return size == target.size();
     }
 
-    private boolean apply(long leaf, SparseMerkleMap map) {
+    /** Reads records from the first index until the batch is full, time is up, or it reaches the second. */
+    private Batch readBatch(long from, long to) {
+        long deadline = System.nanoTime() + TIME_SLICE.toNanos();
+        SortedMap<byte[], String> values = new TreeMap<>(Arrays::compareUnsigned);
+        long leaf = from;
+        while (leaf < to && values.size() < MAX_BATCH_SIZE && System.nanoTime() < deadline) {
+            for (Leaf record : ledger.leaves(leaf, Math.min(to, leaf + RECORDS_PER_READ))) {
+                readUpdates(record).forEach(update -> values.put(update.slot().bytes(), update.value()));
+                leaf++;
+            }
+        }
+        return new Batch(values, leaf);
+    }
+
+    /** Applies a batch in slot order, so that each page is written once. The caller must store the result. */
+    private SparseMerkleMap apply(Batch batch) {
+        SparseMerkleMap map = open();
+        batch.values().forEach((slot, value) -> {
+            map.put(new Hash(slot), value);
+            if (map.pagesInMemory() > MAX_PAGES_IN_MEMORY) {
+                store(map, INCOMPLETE);
+            }
+        });
+        return map;
+    }
+
+    private static List<Update> readUpdates(Leaf record) {
         List<Update> updates = new ArrayList<>();
-        for (ParsedTransition event : new ParsedRecord(ledger.leaf(leaf)).transitions()) {
+        for (ParsedTransition event : new ParsedRecord(record).transitions()) {
             switch (event.type()) {
                 case "entry-written" -> updates.add(toUpdate(event.text("register"), event.members()));
                 case "entries-loaded" ->
@@ -199,13 +235,12 @@ final class StateMap implements AutoCloseable {
                 case "status" ->
                     updates.add(new Update(
                             slotOfKey(STATUSES, event.inherited("case")),
-                            event.members().at("/facts/status").asText() + " " + leaf + " "
+                            event.members().at("/facts/status").asText() + " " + record.index() + " "
                                     + event.header().path("time").asText()));
                 default -> {}
             }
         }
-        updates.forEach(update -> map.put(update.slot(), update.value()));
-        return !updates.isEmpty();
+        return updates;
     }
 
     private static Update toUpdate(String register, JsonNode entry) {
