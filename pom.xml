@@ -240,9 +240,8 @@
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>process-models</artifactId>
+        <artifactId>registers-engine</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>

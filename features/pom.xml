@@ -22,6 +22,7 @@
     <module>city</module>
     <module>reports</module>
     <module>registers</module>
+    <module>registers/engine</module>
   </modules>
 
   <dependencies>
@@ -48,8 +49,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>process-models</artifactId>
-      <type>test-jar</type>
+      <artifactId>registers-engine</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

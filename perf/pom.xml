@@ -17,6 +17,14 @@
       <artifactId>process-models</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>rules</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>registers-engine</artifactId>
+    </dependency>
+    <dependency>
       <!-- The benchmarks use the engine's test fixtures. -->
       <groupId>org.chancery</groupId>
       <artifactId>bpm-engine</artifactId>
@@ -73,12 +81,12 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- It reads the shipped packs. -->
       <groupId>org.chancery</groupId>
-      <artifactId>registers</artifactId>
-      <version>${project.version}</version>
+      <artifactId>twin-console</artifactId>
       <exclusions>
         <exclusion>
-          <groupId>org.chancery</groupId>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>

@@ -14,6 +14,14 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>bpm-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>rules</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>process-models</artifactId>
     </dependency>
     <dependency>
@@ -214,6 +222,11 @@
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>registers-engine</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -247,6 +260,7 @@
             <configuration>
               <includes>
                 <include>org/chancery/console/*.class</include>
+                <include>org/chancery/processes/scenario/*.class</include>
               </includes>
               <excludes>
                 <exclude>**/*IT*.class</exclude>

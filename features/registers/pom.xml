@@ -13,9 +13,8 @@
 
   <dependencies>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-      <version>1.14.1</version>
+      <groupId>org.chancery</groupId>
+      <artifactId>registers-engine</artifactId>
     </dependency>
     <dependency>
       <!-- An independent decoder for the QR codes of documents; Apache-2.0 -->

@@ -1,5 +1,8 @@
 package org.chancery;
 
+import org.chancery.processes.StandardFieldChecks;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.engine.ModelFiles;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -37,8 +40,6 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.proof.NodeSigningKey;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.processes.ServiceBundleProvider;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.rules.HolidayCalendar;
 import org.chancery.rules.InvalidCalendarException;
 import org.chancery.rules.LegalClock;
@@ -166,9 +167,8 @@ class NodeConfiguration {
             HolidayCalendar calendar,
             ObjectProvider<NotificationChannel> channels,
             List<ServiceBundleProvider> features,
-            DocumentPolicy documents) {
-
-        return config(properties, clock, calendar, features)
+            DocumentPolicy documents, Environment environment) {
+        return config(properties, clock, calendar, features, DataDirectoryMode.of(environment))
                 .withDocumentPolicy(documents)
                 .withChannels(channels.orderedStream().toList());
     }
@@ -202,7 +202,7 @@ class NodeConfiguration {
             ChanceryProperties properties,
             Clock clock,
             HolidayCalendar calendar,
-            List<ServiceBundleProvider> features) {
+            List<ServiceBundleProvider> features, DataDirectoryMode mode) {
         LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.DEFAULT_CLOSING_TIME);
         if (legal.toLocalDate(clock.instant()).plusDays(CALENDAR_WARNING_DAYS).isAfter(calendar.lastDay())) {
             LOG.warn(
@@ -212,14 +212,22 @@ class NodeConfiguration {
         }
         List<ServiceBundle> services = new ArrayList<>();
         features.forEach(feature -> services.addAll(feature.bundles(legal)));
-        services.add(BusinessRegistrationBundle.bundle(legal));
+        ModelFiles registration = ShippedPacks.files(ShippedPacks.BUSINESS_REGISTRATION);
+        if (ShippedPacks.available().contains(registration)) { // it does not need the screens of its module
+            ServiceBundle bundle = ShippedPacks.bundle(registration, legal);
+            services.removeIf(other -> other.name().equals(bundle.name()));
+            services.add(bundle);
+        }
+        if (mode == DataDirectoryMode.DEMO) {
+            services.replaceAll(ShippedPacks::withDemoData);
+        }
 
         return new EngineConfig(
                         "engine-1",
                         database(properties),
                         clock,
                         services,
-                        BusinessRegistrationChecks.all(clock, legal),
+                        StandardFieldChecks.all(clock, legal),
                         true)
                 .withDataDirectory(properties.data().resolve("engine"))
                 .withFilingsPerHour(properties.filingsPerHour())

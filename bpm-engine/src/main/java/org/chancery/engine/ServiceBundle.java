@@ -11,13 +11,20 @@ import java.util.Optional;
  * @param handlers handlers by name; a model calls one with {@code camunda:delegateExpression="${name}"}
  * @param calendar the business calendar, if a handler starts a legal clock; the same for all services of a node
  * @param scenarios content by file name; copied into the service's first draft, but not deployed
+ * @param demoData content by file name, which modules load after the deployment; empty in production
  */
 public record ServiceBundle(
         String name,
         Map<String, byte[]> resources,
         Map<String, ServiceTaskHandler> handlers,
         Optional<BusinessCalendar> calendar,
-        Map<String, String> scenarios) {
+        Map<String, String> scenarios,
+ Map<String, String> demoData) {
+
+/** Creates a bundle without demo data. */
+public ServiceBundle(String name, Map<String, byte[]> resources, Map<String, ServiceTaskHandler> handlers, Optional<BusinessCalendar> calendar, Map<String, String> scenarios) {
+this(name, resources, handlers, calendar, scenarios, Map.of());
+}
 
     /** Creates a bundle without scenarios. */
     public ServiceBundle(
@@ -37,5 +44,10 @@ public record ServiceBundle(
         resources = Map.copyOf(resources);
         handlers = Map.copyOf(handlers);
         scenarios = Map.copyOf(scenarios);
-    }
+demoData = Map.copyOf(demoData);
+}
+
+public ServiceBundle withDemoData(Map<String, String> files) {
+return new ServiceBundle(name, resources, handlers, calendar, scenarios, files);
+}
 }

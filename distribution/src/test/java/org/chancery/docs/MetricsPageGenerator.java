@@ -1,5 +1,6 @@
 package org.chancery.docs;
 
+import org.chancery.processes.ShippedPacks;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +26,6 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 import org.springframework.beans.BeanUtils;
 
@@ -59,7 +59,7 @@ final class MetricsPageGenerator {
             "engine-1",
             new EngineConfig.Database.H2(Path.of("never-opened")),
             Clock.systemUTC(),
-            List.of(BusinessRegistrationBundle.bundle(TestCalendar.legalClock())),
+            List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock())),
             Map.of(),
             false);
 

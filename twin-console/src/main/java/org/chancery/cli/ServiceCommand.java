@@ -1,5 +1,6 @@
 package org.chancery.cli;
 
+import org.chancery.processes.StandardFieldChecks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,8 +21,6 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StarterServiceTemplate;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.rules.HolidayCalendar;
 import org.chancery.rules.LegalClock;
 import picocli.CommandLine;
@@ -133,8 +132,8 @@ final class ServiceCommand {
         LegalClock legal = new LegalClock(HolidayCalendar.china(), options.zone, LegalClock.DEFAULT_CLOSING_TIME);
         try (OfflineWorkbench workbench = new OfflineWorkbench(
                 clock,
-                List.of(BusinessRegistrationBundle.bundle(legal)),
-                BusinessRegistrationChecks.all(clock, legal),
+                List.of(ShippedPacks.bundle(ShippedPacks.files(ShippedPacks.BUSINESS_REGISTRATION), legal)),
+                StandardFieldChecks.all(clock, legal),
                 List.copyOf(others.values()))) {
             boolean valid = toCheck.stream()
                     .allMatch(

@@ -151,8 +151,8 @@ public final class CaseStarter {
         Map<String, byte[]> subjectKeys = caseKeys.getOrCreate(personal.personsIncluding(forms(definition)));
         TreeMap<String, byte[]> usedKeys = new TreeMap<>(subjectKeys);
         usedKeys.keySet().retainAll(personal.persons());
-        String jurisdiction = models.files().process(definition.getId()).jurisdictionOf(values);
-        return shard.submit(transactions, jurisdiction, connection -> {
+        ProcessMetadata process = models.files().process(definition.getId());
+        return shard.submit(transactions, process.routingCodeOf(values), connection -> {
             requireNoConfirmedErasure(connection, actor.personId());
             CaseRepository cases = new CaseRepository(connection);
             String number = numbers.next(
@@ -165,7 +165,7 @@ public final class CaseStarter {
                     number,
                     requestKey.hash(),
                     requestKey.contentHash(usedKeys)));
-            cases.updateJurisdiction(number, jurisdiction);
+            cases.updateJurisdiction(number, process.jurisdictionOf(values));
             Map<String, Object> variables = new HashMap<>();
             variables.put("applicant", actor.personId());
             variables.put("caseNumber", number);

@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.EngineServices;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ public interface DeploymentExtension extends EngineModule {
     /** Called in the transaction that deploys a pack without errors, in the main shard only. */
     void onDeployed(Connection connection, Pack pack);
 
+    /** Loads a bundled service's demo file unless it has done so before. Called on the leader, after each start. */
+    default void loadDemoData(EngineServices services, String file, String content) {}
+
     /**
      * @param processes the keys of its executable processes, the main one first
      * @param tasks its correctly configured template tasks
@@ -32,6 +36,6 @@ public interface DeploymentExtension extends EngineModule {
             Map<String, FormSchema> forms,
             Map<String, FieldValidator> fieldChecks) {}
 
-    /** @param sharded whether the process or a caller in its pack has a jurisdiction, so it may run in any shard */
+    /** @param sharded whether the process or a caller in its pack may run in any shard */
     record Task(String file, String process, String element, TemplateTask template, boolean sharded) {}
 }

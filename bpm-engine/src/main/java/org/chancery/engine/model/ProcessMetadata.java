@@ -37,7 +37,8 @@ import org.w3c.dom.Element;
  * @param workerResults by task id, the variables that an external worker may set
  * @param errors the declared error codes
  * @param retentionDays the days for which personal data must be retained after a case ends, if declared
- * @param jurisdiction the key of the start form field that selects the case's shard
+ * @param jurisdiction the key of the start form field that selects the case's office and shard
+ * @param mainShardOnly whether its cases stay in the main shard, whatever their jurisdiction
  * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
  * @param templates the template handlers by task id
  * @param exOfficio whether the office starts cases on its own initiative; see {@link #EX_OFFICIO}
@@ -56,6 +57,7 @@ public record ProcessMetadata(
         Set<String> errors,
         Optional<Integer> retentionDays,
         Optional<String> jurisdiction,
+        boolean mainShardOnly,
         List<String> inboxColumns,
         MessageDeclarations messaging,
         Map<String, TemplateTask> templates,
@@ -75,6 +77,9 @@ public record ProcessMetadata(
 
     /** Extension property of the process, see {@link #jurisdiction}. */
     static final String JURISDICTION = "jurisdiction";
+
+    /** Extension property of the process, whose only value is {@code main}; see {@link #mainShardOnly}. */
+    static final String SHARD = "shard";
 
     /** Extension property of the process, see {@link #inboxColumns}. */
     static final String INBOX_COLUMNS = "inboxColumns";
@@ -169,6 +174,7 @@ public record ProcessMetadata(
                 errors,
                 retention,
                 BpmnDom.property(process, JURISDICTION),
+                BpmnDom.property(process, SHARD).isPresent(),
                 BpmnDom.property(process, INBOX_COLUMNS).stream()
                         .flatMap(keys -> Arrays.stream(keys.split("[,\\s]+")))
                         .filter(key -> !key.isEmpty())
@@ -204,6 +210,11 @@ public record ProcessMetadata(
     /** Returns the jurisdiction code entered in a start form, or an empty string. */
     public String jurisdictionOf(Map<String, Object> form) {
         return jurisdiction.map(form::get).map(Object::toString).orElse("");
+    }
+
+    /** Returns the code that selects the shard of an application; an empty string selects the main shard. */
+    public String routingCodeOf(Map<String, Object> form) {
+        return mainShardOnly ? "" : jurisdictionOf(form);
     }
 
     /** Finds the field for an inbox column: a public, single-valued start form field or task result. */

@@ -25,6 +25,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             PublicFacts.PROPERTY,
             ProcessMetadata.INBOX_COLUMNS,
             ProcessMetadata.JURISDICTION,
+            ProcessMetadata.SHARD,
             ProcessMetadata.RETENTION_DAYS,
             ProcessMetadata.EX_OFFICIO);
     private static final Set<String> OF_WORKER = Set.of(ProcessMetadata.WORKER_INPUTS, ProcessMetadata.WORKER_RESULTS);

@@ -68,10 +68,11 @@ final class TemplateRule implements ModelRule.ElementRule {
                                 process.file().name(), process.key(), BpmnDom.idOf(element), task, sharded)));
     }
 
-    /** Returns whether the process has a jurisdiction, or is called from one in its pack that may run in a shard. */
+    /** Returns whether the process is routed by its jurisdiction, or is called from one in its pack that may run in a shard. */
     private static boolean mayRunInShard(ParsedDeployment.Process process, Set<String> visited) {
-        return BpmnDom.property(process.scope().element(), ProcessMetadata.JURISDICTION)
-                        .isPresent()
+        Element root = process.scope().element();
+        return BpmnDom.property(root, ProcessMetadata.JURISDICTION).isPresent()
+                        && BpmnDom.property(root, ProcessMetadata.SHARD).isEmpty()
                 || visited.add(process.key())
                         && process.files()
                                 .executableProcesses()

@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.model.DeploymentExtension;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -355,7 +356,7 @@ public final class EngineBootstrap {
                 prefetcher,
                 context.stopActions(),
                 // new models may call handlers that nodes on the previous release do not have
-                () -> upgrades.whenLatestActive(() -> deployServices(deployer, transactions)),
+                () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models);
     }
 
@@ -403,10 +404,13 @@ public final class EngineBootstrap {
     }
 
     /** Deploys the bundled services on the main shard. Other shards adopt them and use the same calendars. */
-    private void deployServices(ScheduledDeployer deployer, TransactionRunner transactions) {
+    private void deployServices(ModuleContext c) {
         if (shard.isMain()) {
-            deployer.deployBundled();
-            config.businessCalendar().ifPresent(new CalendarRecorder(transactions, config.clock())::recordAll);
+            c.deployer().deployBundled();
+            config.businessCalendar().ifPresent(new CalendarRecorder(c.transactions(), config.clock())::recordAll);
+for (DeploymentExtension module : EngineModules.implementing(DeploymentExtension.class)) {
+config.services().forEach(service -> service.demoData().forEach((file, content) -> module.loadDemoData(c.services().proxies(c.services()), file, content)));
+}
         }
     }
 }

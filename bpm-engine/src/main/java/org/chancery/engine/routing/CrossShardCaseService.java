@@ -55,7 +55,7 @@ public interface CrossShardCaseService extends CaseService, CrossShardService {
         String code = main.read(connection -> main.models()
                 .files()
                 .process(main.models().requireLatestActive(service).getId())
-                .jurisdictionOf(form));
+                .routingCodeOf(form));
         return shards().engine(shards().refresh().owner(code));
     }
 

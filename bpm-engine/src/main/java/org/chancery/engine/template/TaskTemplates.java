@@ -15,7 +15,8 @@ public final class TaskTemplates {
                             IssueNumberTask.TEMPLATE,
                             SetStatusTask.TEMPLATE,
                             StartClockTask.TEMPLATE,
-                            SetDeadlineTask.TEMPLATE),
+                            SetDeadlineTask.TEMPLATE,
+ ReadDateTask.TEMPLATE),
                     EngineModules.implementing(TemplateExtension.class).stream()
                             .flatMap(module -> module.taskTemplates().stream()))
             .toList();

@@ -21,7 +21,6 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.Timing;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /**
  * {@code bench backtest [CASES]}: measures how many complete business registration cases a backtest simulates per
@@ -49,7 +48,7 @@ public final class BacktestBench {
                     "%d cases of %d records each created in %.0f s%n",
                     cases, RegistrationWorkload.TRANSACTIONS, Timing.secondsSince(start));
             ModelFiles active = engine.service(DraftService.class)
-                    .files(ANALYST, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
+                    .files(ANALYST, new ModelRevisionRef.DeployedVersion(RegistrationWorkload.SERVICE, 1));
             ModelFiles stricter = active.with(Map.of(
                     TABLE, active.texts().get(TABLE).replace(" 70<", " 50<").replace("..70)", "..50)")));
             BacktestService backtests = engine.service(BacktestService.class);
@@ -109,7 +108,7 @@ public final class BacktestBench {
         long start = System.nanoTime();
         String id = backtests.start(
                 ANALYST,
-                new BacktestService.Request(BusinessRegistrationBundle.KEY, files, Instant.EPOCH, cases, false));
+                new BacktestService.Request(RegistrationWorkload.SERVICE, files, Instant.EPOCH, cases, false));
         while (backtests.get(ANALYST, id).state() == BacktestService.State.RUNNING) {
             Thread.sleep(10);
         }

@@ -1,5 +1,7 @@
 package org.chancery.perf.gate;
 
+import org.chancery.processes.StandardFieldChecks;
+import org.chancery.processes.ShippedPacks;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
@@ -25,8 +27,6 @@ import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.rules.LegalClock;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
@@ -120,8 +120,8 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
                 "engine-1",
                 database,
                 CLOCK,
-                List.of(BusinessRegistrationBundle.bundle(china)),
-                BusinessRegistrationChecks.all(CLOCK::instant, china),
+                List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, china)),
+                StandardFieldChecks.all(CLOCK::instant, china),
                 Boolean.getBoolean(JOBS_PROPERTY));
     }
 

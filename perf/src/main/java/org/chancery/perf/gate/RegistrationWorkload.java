@@ -8,7 +8,6 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /**
  * Runs a business registration case from application to licence, acting as its eight users: the founder submits, the
@@ -17,6 +16,9 @@ import org.chancery.processes.registration.BusinessRegistrationBundle;
 public final class RegistrationWorkload {
 
     private static final List<String> DEPARTMENTS = List.of("amr", "seal", "tax", "hrss", "nhsa", "hpf", "bank");
+
+    /** The process key. */
+    public static final String SERVICE = "est";
 
     /** The default division for companies. */
     public static final String DIVISION = "650102";
@@ -62,7 +64,7 @@ public final class RegistrationWorkload {
     /** Submits an application for a company in this division. */
     public String submit(int client, long serial, String division) {
         return RETRY.call(() -> cases.start(
-                founder(client), BusinessRegistrationBundle.KEY, application(serial, division), "bench-" + serial));
+                founder(client), SERVICE, application(serial, division), "bench-" + serial));
     }
 
     /**

@@ -27,7 +27,6 @@ import org.chancery.perf.Timing;
 import org.chancery.perf.cluster.ConsoleProcess;
 import org.chancery.perf.gate.RegistrationWorkload;
 import org.chancery.perf.hostile.RawHttpClient.Response;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /**
  * Attacks a node with a 600 MB heap from many loopback addresses, while normal users complete business registrations.
@@ -241,7 +240,7 @@ public final class HostileBench {
         }
         String number = call(
                         user.as("founder"),
-                        "process-definition/key/" + BusinessRegistrationBundle.KEY + "/start",
+                        "process-definition/key/" + RegistrationWorkload.SERVICE + "/start",
                         variables(RegistrationWorkload.application(serial, RegistrationWorkload.DIVISION)))
                 .path("businessKey")
                 .asText();

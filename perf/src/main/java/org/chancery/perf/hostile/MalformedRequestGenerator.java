@@ -1,5 +1,6 @@
 package org.chancery.perf.hostile;
 
+import org.chancery.perf.gate.RegistrationWorkload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,7 +14,6 @@ import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
 
 /** Sends malformed input to each operation of the OpenAPI description in turn, and to paths that it leaves out. */
 final class MalformedRequestGenerator {
@@ -98,7 +98,7 @@ final class MalformedRequestGenerator {
             GET /documents/{number}/{id}
             GET /documentation/{name}.html
             GET /actuator/health/{group}
-            """.formatted(BusinessRegistrationBundle.KEY);
+            """.formatted(RegistrationWorkload.SERVICE);
 
     private record Operation(String method, String path, List<String> names) {}
 

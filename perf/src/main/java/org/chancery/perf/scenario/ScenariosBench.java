@@ -1,5 +1,7 @@
 package org.chancery.perf.scenario;
 
+import org.chancery.processes.StandardFieldChecks;
+import org.chancery.processes.ShippedPacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +23,6 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.rules.LegalClock;
 
 /**
@@ -38,13 +38,13 @@ public final class ScenariosBench {
 
     public static void run() throws IOException {
         LegalClock legalClock = LegalClock.china();
-        ServiceBundle registration = BusinessRegistrationBundle.bundle(legalClock);
+        ServiceBundle registration = ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legalClock);
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 Clock.systemUTC(),
                 List.of(registration),
-                BusinessRegistrationChecks.all(Clock.systemUTC(), legalClock),
+                StandardFieldChecks.all(Clock.systemUTC(), legalClock),
                 true);
         Path directory = Files.createTempDirectory("chancery-scenarios");
         System.out.println(MachineInfo.describe(directory));

@@ -1,5 +1,6 @@
 package org.chancery.console.observability;
 
+import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -11,7 +12,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineConfig;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class CalendarMetricsTest {
                 "engine-1",
                 new EngineConfig.Database.H2(Path.of("never-opened")),
                 clock,
-                List.of(BusinessRegistrationBundle.bundle(TestCalendar.legalClock())),
+                List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock())),
                 Map.of(),
                 false);
         MeterRegistry registry = new SimpleMeterRegistry();

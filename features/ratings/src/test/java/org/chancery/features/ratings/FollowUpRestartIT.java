@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -15,8 +16,6 @@ import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
@@ -37,10 +36,10 @@ class FollowUpRestartIT {
         MovableClock clock = new MovableClock(Instant.parse("2026-10-12T01:00:00Z"));
         LegalClock legal = TestCalendar.legalClock();
         List<ServiceBundle> services = List.of(
-                BusinessRegistrationBundle.bundle(legal),
+                ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal),
                 ShippedPacks.bundlesFor("ratings", legal).getFirst());
         try (var fixture =
-                new ScenarioEngineFixture(data, clock, services, BusinessRegistrationChecks.all(clock, legal))) {
+                new ScenarioEngineFixture(data, clock, services, StandardFieldChecks.all(clock, legal))) {
             fixture.startScenario(Set.of());
             fixture.submit(ScenarioEngineFixture.defaultApplication());
             fixture.complete(

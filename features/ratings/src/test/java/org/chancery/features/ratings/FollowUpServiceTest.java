@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,8 +23,6 @@ import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
@@ -38,7 +37,7 @@ class FollowUpServiceTest {
 
     private static final Actor ANALYST = UngatedEngineFixture.ANALYST;
     private static final LegalClock LEGAL = TestCalendar.legalClock();
-    private static final ServiceBundle REGISTRATION = BusinessRegistrationBundle.bundle(LEGAL);
+    private static final ServiceBundle REGISTRATION = ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, LEGAL);
     private static final ServiceBundle FOLLOW_UP =
             ShippedPacks.bundlesFor("ratings", LEGAL).getFirst();
 
@@ -49,7 +48,7 @@ class FollowUpServiceTest {
                 new EngineConfig.Database.Memory(),
                 clock,
                 List.of(services),
-                BusinessRegistrationChecks.all(clock, LEGAL),
+                StandardFieldChecks.all(clock, LEGAL),
                 false);
         return EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
     }

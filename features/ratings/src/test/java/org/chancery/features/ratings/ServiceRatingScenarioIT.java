@@ -1,5 +1,6 @@
 package org.chancery.features.ratings;
 
+import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,8 +25,6 @@ import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.registration.BusinessRegistrationBundle;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
@@ -59,8 +58,8 @@ class ServiceRatingScenarioIT {
         fixture = new ScenarioEngineFixture(
                 data,
                 clock,
-                List.of(BusinessRegistrationBundle.bundle(legal), RATING_SERVICE),
-                BusinessRegistrationChecks.all(clock, legal));
+                List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal), RATING_SERVICE),
+                StandardFieldChecks.all(clock, legal));
     }
 
     @AfterAll
@@ -80,7 +79,7 @@ class ServiceRatingScenarioIT {
     void publicCountMatchesAnIndependentLedgerCount() throws IOException {
         ScenarioEngineFixture.scenarios(RATING_SERVICE).forEach(file -> fixture.play(RATING_SERVICE, file));
         RatingService.Totals expected = new RatingService.Totals(
-                BusinessRegistrationBundle.KEY,
+                "est",
                 Map.of(Grade.DISSATISFIED, 3L, Grade.VERY_DISSATISFIED, 1L),
                 Map.of(Exclusion.MALICIOUS, 1L),
                 3,
@@ -120,7 +119,7 @@ class ServiceRatingScenarioIT {
             }
         }
         return new RatingService.Totals(
-                BusinessRegistrationBundle.KEY, grades, excluded, inTime.get(true), inTime.get(false));
+                "est", grades, excluded, inTime.get(true), inTime.get(false));
     }
 
     /** Tested here because it needs a calendar, which the engine's notification tests lack. */
@@ -155,7 +154,7 @@ class ServiceRatingScenarioIT {
     void followUpAcceptsNoApplications() {
         assertThat(fixture.engine().models().services())
                 .map(ModelService.Service::key)
-                .containsExactly(BusinessRegistrationBundle.KEY);
+                .containsExactly("est");
         assertThatThrownBy(() -> fixture.engine()
                         .cases()
                         .start(ScenarioEngineFixture.APPLICANT, RatingService.FOLLOW_UP, Map.of(), "k"))

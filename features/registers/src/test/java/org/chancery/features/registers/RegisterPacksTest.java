@@ -1,5 +1,6 @@
 package org.chancery.features.registers;
 
+import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.registers.RegisterFixture.COLLEAGUE;
 import static org.chancery.features.registers.RegisterFixture.REGISTRAR;
@@ -25,7 +26,6 @@ import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.registration.BusinessRegistrationChecks;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class RegisterPacksTest {
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
     private static final LegalClock LEGAL = LegalClock.china();
     private static final List<ServiceBundle> BUNDLES = ShippedPacks.bundlesFor("registers", LEGAL);
-    private static final Map<String, FieldValidator> CHECKS = BusinessRegistrationChecks.all(CLOCK, LEGAL);
+    private static final Map<String, FieldValidator> CHECKS = StandardFieldChecks.all(CLOCK, LEGAL);
 
     private static final String OWNER_ID = "650102199003074516";
     private static final String OTHER_ID = "430102198809120125";

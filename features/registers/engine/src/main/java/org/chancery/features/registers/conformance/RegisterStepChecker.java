@@ -1,0 +1,170 @@
+package org.chancery.features.registers.conformance;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.chancery.engine.conformance.ModuleChecker.Event;
+import org.chancery.engine.conformance.ModuleChecker.Task;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.registers.conformance.WitnessState.Rules;
+
+/** Checks that each register task of one record has the one event that its model and the register's state require. */
+final class RegisterStepChecker {
+
+    /** The event of each template that succeeds. */
+    private static final Map<String, String> EVENTS = Map.of(
+            "findEntry",
+            "entry-read",
+            "createEntry",
+            "entry-written",
+            "updateEntry",
+            "entry-written",
+            "correctEntry",
+            "entry-written",
+            "closeEntry",
+            "entry-written",
+            "holdEntry",
+            "entry-held",
+            "releaseEntry",
+            "entry-released",
+            "issueDocument",
+            "document-issued");
+
+    private final WitnessState state;
+    private final Map<String, String> holders;
+    private final BiConsumer<Event, String> report;
+
+    /** The start of a task whose event is due. */
+    private Optional<Event> running = Optional.empty();
+
+    /** The start of the last task that was refused, and must therefore not complete. */
+    private Optional<Event> refused = Optional.empty();
+
+    /** @param report receives an event and the code of its deviation */
+    RegisterStepChecker(WitnessState state, BiConsumer<Event, String> report) {
+        this.state = state;
+        this.holders = state.summary().holders();
+        this.report = report;
+    }
+
+    /** Must see an event before it is applied to the map. */
+    void observe(Event event) {
+        if (event.task().filter(task -> EVENTS.containsKey(task.template())).isPresent()) {
+            endOfRecord();
+            running = Optional.of(event);
+        } else if (RegisterConformance.STEP_EVENTS.contains(event.type())) {
+            Optional<Event> start = running.filter(task -> task.caseName().equals(event.caseName()));
+            if (start.isPresent()) {
+                running = Optional.empty();
+                check(start.get(), event);
+            } else if (event.uncheckable()) {
+                trackHold(event); // the steps of other cases depend on it
+            } else {
+                report.accept(event, "register-step");
+            }
+        } else if (event.type().equals("cancelled") && isEndOf(running, event)) {
+            running = Optional.empty(); // interrupted before it ran
+        } else if (event.type().equals("completed") && isEndOf(refused, event)) {
+            report.accept(refused.orElseThrow(), "register-outcome");
+        }
+    }
+
+    private static boolean isEndOf(Optional<Event> start, Event end) {
+        return start.filter(task -> task.type().equals("started")
+                        && task.caseName().equals(end.caseName())
+                        && task.text("instance").equals(end.text("instance")))
+                .isPresent();
+    }
+
+    void endOfRecord() {
+        running.ifPresent(start -> report.accept(start, "register-step"));
+        running = Optional.empty();
+    }
+
+    private void check(Event start, Event event) {
+        Task task = start.task().orElseThrow();
+        boolean isRefusal = event.type().equals("entry-refused");
+        if (!isRefusal && !event.type().equals(EVENTS.get(task.template())) || !matchesModel(task, event)) {
+            report.accept(start, "register-step");
+            return;
+        }
+        if (isRefusal) {
+            refused = Optional.of(start);
+            if (start.type().equals("passed")) {
+                report.accept(start, "register-outcome");
+            }
+        }
+        if (task.template().equals("findEntry")
+                && "false".equals(task.properties().get("lockEntry"))) {
+            return; // it may be out of date, and the register may be in another ledger
+        }
+        findViolation(task, event, isRefusal ? event.text("reason") : "").ifPresent(code -> report.accept(start, code));
+        trackHold(event);
+    }
+
+    private void trackHold(Event event) {
+        if (event.type().equals("entry-held")) {
+            holders.put(slot(event), event.caseName());
+        } else if (event.type().equals("entry-released")) {
+            holders.remove(slot(event), event.caseName());
+        }
+    }
+
+    private static String slot(Event event) {
+        return WitnessState.slot(event.text("register"), event.text("keyHash"));
+    }
+
+    /** Compares the register and, if its variable is public, the key. */
+    private static boolean matchesModel(Task task, Event event) {
+        String register = event.text("register");
+        String keyVariable = task.properties().get("entryKey");
+        return register.equals(task.properties().get("registerName"))
+                && (!task.facts().containsKey(keyVariable)
+                        || slot(event)
+                                .equals(WitnessState.slotOfKey(
+                                        register,
+                                        CaseValues.toText(task.facts().get(keyVariable))
+                                                .strip())));
+    }
+
+    /** @param reason the recorded error; empty if the step succeeded */
+    private Optional<String> findViolation(Task task, Event event, String reason) {
+        Rules rules = state.summary().registers().get(event.text("register"));
+        boolean reads = task.template().equals("findEntry");
+        if (rules == null
+                || !rules.writers().contains(task.process())
+                        && !(reads && (rules.open() || rules.readers().contains(task.process())))) {
+            return Optional.of("register-right");
+        }
+        String current = state.get(slot(event));
+        if (!current.equals(event.text("seen"))) {
+            return Optional.of("register-stale");
+        }
+        String required = requiredError(task, rules, event, current);
+        if (required.equals("held") && !reason.equals("held")) {
+            return Optional.of("register-hold");
+        }
+        // Whether values are valid, and whether a version applies on a given day, is not visible in the map.
+        boolean explained = reason.equals(required)
+                || required.isEmpty() && reason.equals("invalid")
+                || reads && reason.matches("absent|invalid");
+        boolean rightState = !event.type().equals("entry-written")
+                || event.text("value").contains(" closed ") == task.template().equals("closeEntry");
+        return explained && rightState ? Optional.empty() : Optional.of("register-outcome");
+    }
+
+    /** Returns the error with which the step must end; empty if it may succeed. */
+    private String requiredError(Task task, Rules rules, Event event, String current) {
+        boolean held = !holders.getOrDefault(slot(event), event.caseName()).equals(event.caseName());
+        boolean blocked = held && !rules.overrideHolds().contains(task.process());
+        boolean active = current.contains(" active ");
+        return switch (task.template()) {
+            case "findEntry" -> current.isEmpty() && !task.properties().containsKey("foundIn") ? "absent" : "";
+            case "holdEntry" -> held ? "held" : "";
+            case "releaseEntry" -> "";
+            case "issueDocument" -> active ? "" : "absent";
+            case "createEntry" -> blocked ? "held" : active ? "taken" : "";
+            default -> blocked ? "held" : active ? "" : "absent";
+        };
+    }
+}

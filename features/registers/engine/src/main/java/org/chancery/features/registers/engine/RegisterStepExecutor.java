@@ -1,0 +1,208 @@
+package org.chancery.features.registers.engine;
+
+import java.sql.Connection;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.cases.ServiceTaskContext;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterService.Change;
+
+/** Runs one {@link RegisterTask} in its case's transaction, and records exactly one event for it. */
+final class RegisterStepExecutor {
+
+    private static final int CODE_BYTES = 16;
+
+    private final RegisterTask task;
+    private final ServiceTaskContext context;
+    private final String key;
+    private final EntryRepository entries;
+    private final RegisterDeclaration declaration;
+    private final EntryFactory factory;
+    private final Optional<EntryVersion> latest;
+
+    RegisterStepExecutor(RegisterTask task, ServiceTaskContext context) {
+        this.task = task;
+        this.context = context;
+        key = CaseValues.toText(context.read(task.key())).strip();
+        entries = new EntryRepository(context.connection(), task.register());
+        if (task.locks()) {
+            if (!context.shard().isMain()) {
+                throw rejection("register.other-shard");
+            }
+            entries.lock(key); // first, because a deployment may change the declaration
+        }
+        declaration = read(main -> new DeclarationRepository(main).find(task.register()))
+                .filter(declared -> declared.allows(context.processKey(), task))
+                .orElseThrow(() -> rejection("register.no-right"))
+                .declaration();
+        factory = new EntryFactory(declaration, context.config(), context.caseNumber());
+        latest = read(main -> new EntryRepository(main, task.register()).findLatest(key));
+    }
+
+    private <T> T read(Function<Connection, T> query) {
+        return context.shard().isMain()
+                ? query.apply(context.connection())
+                : context.shard().replicas().main().read(query);
+    }
+
+    void execute() {
+        try {
+            switch (task.operation()) {
+                case FIND -> find();
+                case HOLD -> hold();
+                case RELEASE -> release();
+                case ISSUE -> issue();
+                case CREATE, UPDATE, CORRECT, CLOSE ->
+                    write(Change.valueOf(task.operation().name()));
+            }
+        } catch (InvalidInput invalid) {
+            throw refuse("invalid", invalid);
+        }
+    }
+
+    private void find() {
+        LocalDate day = readDay().orElseGet(factory::today);
+        Optional<EntryVersion> entry = read(
+                        main -> new EntryRepository(main, task.register()).find(key, day, Optional.empty()))
+                .filter(found -> !found.closed());
+        if (entry.isEmpty() && task.foundIn().isEmpty()) {
+            throw refuse("absent", rejection("register.absent"));
+        }
+        Map<String, Object> values = new HashMap<>();
+        entry.ifPresent(found -> {
+            values.putAll(found.values());
+            values.put("version", found.version());
+            values.put("validFrom", found.validFrom());
+        });
+        record(event("entry-read"));
+        task.foundIn().ifPresent(variable -> context.setVariable(variable, entry.isPresent()));
+        new TreeMap<>(task.values()).forEach((variable, field) -> context.setVariable(variable, values.get(field)));
+        new TreeMap<>(task.personalValues())
+                .forEach((variable, field) -> entry.map(found -> found.personal().get(field))
+                        .map(PersonalValue.Store.current().orElseThrow()::decrypt)
+                        .ifPresentOrElse(
+                                value -> context.setPersonalVariable(variable, value),
+                                () -> context.setVariable(variable, null)));
+    }
+
+    private void hold() {
+        if (isHeldByAnotherCase()) {
+            throw refuse("held", rejection("register.held"));
+        }
+        List<InvalidInput.Problem> problems = new ArrayList<>();
+        factory.checkKey(key, problems);
+        if (!problems.isEmpty()) {
+            throw new InvalidInput(problems);
+        }
+        if (entries.findHolder(key).isEmpty()) {
+            entries.hold(key, context.caseNumber());
+        }
+        record(event("entry-held"));
+    }
+
+    private void release() {
+        if (!isHeldByAnotherCase()) {
+            entries.release(key);
+        }
+        record(event("entry-released"));
+    }
+
+    private void issue() {
+        EntryVersion entry = latest.filter(found -> !found.closed())
+                .orElseThrow(() -> refuse("absent", rejection("register.absent")));
+        RegisterDeclaration.DocumentType type =
+                task.document().flatMap(declaration::document).orElseThrow(() -> rejection("register.no-right"));
+        DeclarationRepository registers = new DeclarationRepository(context.connection());
+        new IssuedDocumentRepository(context.connection())
+                .insert(new IssuedDocumentRepository.Stored(
+                        Base64.getUrlEncoder().withoutPadding().encodeToString(AesGcm.randomBytes(CODE_BYTES)),
+                        context.caseNumber(),
+                        task.register(),
+                        key,
+                        entry.version(),
+                        type,
+                        registers.definitionId(registers.find(task.register()).orElseThrow()),
+                        factory.today()));
+        record(event("document-issued"));
+    }
+
+    private void write(Change change) {
+        if (isHeldByAnotherCase() && !declaration.overrideHolds().contains(context.processKey())) {
+            throw refuse("held", rejection("register.held"));
+        }
+        boolean exists = latest.filter(entry -> !entry.closed()).isPresent();
+        if (exists == (change == Change.CREATE)) {
+            throw exists
+                    ? refuse("taken", rejection("register.taken"))
+                    : refuse("absent", rejection("register.absent"));
+        }
+        Map<String, Object> changes = new HashMap<>();
+        task.values().forEach((field, variable) -> changes.put(field, context.read(variable)));
+        task.personalValues().forEach((field, variable) -> changes.put(field, context.readPersonal(variable)));
+        EntryVersion entry = factory.next(key, latest, change, changes, readDay());
+        entries.insert(declaration, latest, entry);
+        BusinessTransition written = event("entry-written");
+        entry.toPublic().forEach(written::with);
+        record(written);
+    }
+
+    private boolean isHeldByAnotherCase() {
+        return entries.findHolder(key)
+                .filter(holder -> !holder.equals(context.caseNumber()))
+                .isPresent();
+    }
+
+    private Optional<LocalDate> readDay() {
+        return task.day().map(context::read).map(value -> switch (value) {
+            case OffsetDateTime time -> time.toLocalDate(); // already in the office's zone
+            case LocalDateTime time -> time.toLocalDate();
+            default -> parseDay(task.day().orElseThrow(), value.toString());
+        });
+    }
+
+    static LocalDate parseDay(String field, String text) {
+        try {
+            return LocalDate.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new InvalidInput(field, "field.date", Map.of());
+        }
+    }
+
+    /** The event takes effect only if the model catches the error; otherwise the command is rejected. */
+    private RuntimeException refuse(String errorCode, EngineException unlessCaught) {
+        record(event("entry-refused").with("reason", errorCode));
+        return context.error(errorCode, unlessCaught);
+    }
+
+    private EngineException rejection(String code) {
+        return new EngineException.NotPermitted(code, Map.of("register", task.register()));
+    }
+
+    private BusinessTransition event(String type) {
+        return context.transitions()
+                .newTransition(type)
+                .with("register", task.register())
+                .with("keyHash", EntryVersion.keyHash(task.register(), key))
+                .with("seen", latest.map(EntryVersion::mapValue).orElse(""));
+    }
+
+    private void record(BusinessTransition event) {
+        context.transitions().add(event);
+    }
+}

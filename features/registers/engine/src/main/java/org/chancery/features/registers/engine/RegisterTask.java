@@ -1,0 +1,158 @@
+package org.chancery.features.registers.engine;
+
+import java.util.HashMap;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
+import org.chancery.engine.cases.ServiceTaskContext;
+import org.chancery.engine.expression.StaticType;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.template.TemplateTask;
+
+/**
+ * A task that reads, writes or holds an entry. See {@code docs/reference/registers.md}.
+ *
+ * @param key the variable with the entry's key
+ * @param values sources by target: fields by variable for a read, and variables by field for a write
+ * @param personalValues the same for personal fields
+ * @param day the variable with the {@link LocalDate} to read, or from which a write applies
+ * @param locks false for a read that may miss a concurrent change
+ * @param foundIn the variable that says whether a read has found the entry, instead of the error {@code absent}
+ * @param document the type of document to issue
+ */
+record RegisterTask(
+        RegisterOperation operation,
+        String register,
+        String key,
+        Map<String, String> values,
+        Map<String, String> personalValues,
+        Optional<String> day,
+        boolean locks,
+        Optional<String> foundIn,
+        Optional<String> document)
+        implements TemplateTask {
+
+    private static final String MAPPINGS = "(?s).{1,4000}";
+
+    private static final Property REGISTER = Property.required("registerName", TemplateProperties.CODE);
+    private static final Property KEY = Property.required("entryKey", TemplateProperties.VARIABLE);
+    private static final Property VALUES = Property.optional("entryValues", MAPPINGS);
+    private static final Property PERSONAL = Property.optional("personalValues", MAPPINGS);
+    private static final Property VALID_ON = Property.optional("validOn", TemplateProperties.VARIABLE);
+    private static final Property VALID_FROM = Property.optional("validFrom", TemplateProperties.VARIABLE);
+    private static final Property LOCK =
+            Property.optional("lockEntry", "true|false").withChoices("yesOrNo");
+    private static final Property FOUND_IN = Property.optional("foundIn", TemplateProperties.VARIABLE);
+    private static final Property DOCUMENT = Property.required("documentType", TemplateProperties.CODE);
+
+    static final List<TaskTemplate> TEMPLATES = List.of(
+            template(RegisterOperation.FIND, VALUES, PERSONAL, VALID_ON, LOCK, FOUND_IN),
+            template(RegisterOperation.CREATE, VALUES, PERSONAL, VALID_FROM),
+            template(RegisterOperation.UPDATE, VALUES, PERSONAL, VALID_FROM),
+            template(RegisterOperation.CORRECT, VALUES, PERSONAL),
+            template(RegisterOperation.CLOSE, VALID_FROM),
+            template(RegisterOperation.HOLD),
+            template(RegisterOperation.RELEASE),
+            template(RegisterOperation.ISSUE, DOCUMENT));
+
+    private static TaskTemplate template(RegisterOperation operation, Property... more) {
+        return new TaskTemplate(
+                operation.template(),
+                TemplateDescriptor.Shape.SERVICE_TASK,
+                Stream.concat(Stream.of(REGISTER, KEY), Stream.of(more)).toList(),
+                task -> new RegisterTask(
+                        operation,
+                        task.get(REGISTER),
+                        task.get(KEY),
+                        parseMappings(task, VALUES),
+                        parseMappings(task, PERSONAL),
+                        task.find(VALID_ON).or(() -> task.find(VALID_FROM)),
+                        !task.find(LOCK).equals(Optional.of("false")),
+                        task.find(FOUND_IN).map(name -> task.getTarget(FOUND_IN)),
+                        task.find(DOCUMENT)));
+    }
+
+    /** Parses {@code target=source, name}. */
+    private static Map<String, String> parseMappings(TemplateProperties task, Property property) {
+        Map<String, String> sources = new TreeMap<>();
+        for (String mapping : task.find(property).map(text -> text.split(",")).orElse(new String[0])) {
+            List<String> names =
+                    Stream.of(mapping.split("=", 2)).map(String::strip).toList();
+            String target = names.getFirst();
+            task.require(
+                    property,
+                    names.stream().allMatch(name -> name.matches(TemplateProperties.VARIABLE))
+                            && !FormSchema.RESERVED.contains(target)
+                            && !Set.of(SlaPolicy.PROMISED_DUE, SlaPolicy.STATUTORY_DUE)
+                                    .contains(target)
+                            && sources.put(target, names.getLast()) == null);
+        }
+        return Map.copyOf(sources);
+    }
+
+    @Override
+    public void run(Context context) {
+        new RegisterStepExecutor(this, ServiceTaskContext.of(context)).execute();
+    }
+
+    /** Returns the fields that one of its mappings names. */
+    Stream<String> fields(Map<String, String> mapping) {
+        return (reads() ? mapping.values() : mapping.keySet()).stream().sorted();
+    }
+
+    private boolean reads() {
+        return operation == RegisterOperation.FIND;
+    }
+
+    @Override
+    public Set<String> inputs() {
+        List<String> inputs = new ArrayList<>(optionalInputs());
+        inputs.add(key);
+        return Set.copyOf(inputs);
+    }
+
+    @Override
+    public Set<String> optionalInputs() {
+        Set<String> inputs = new HashSet<>(reads() ? Set.of() : values.values());
+        day.ifPresent(inputs::add);
+        inputs.remove(key);
+        return inputs;
+    }
+
+    @Override
+    public Set<String> personalInputs() {
+        return reads() ? Set.of() : Set.copyOf(personalValues.values());
+    }
+
+    @Override
+    public Map<String, StaticType> outputs() {
+        Map<String, StaticType> outputs = new HashMap<>();
+        if (reads()) {
+            values.keySet().forEach(name -> outputs.put(name, StaticType.ANY));
+        }
+        foundIn.ifPresent(name -> outputs.put(name, StaticType.BOOLEAN));
+        return outputs;
+    }
+
+    @Override
+    public Set<String> personalOutputs() {
+        return reads() ? personalValues.keySet() : Set.of();
+    }
+
+    @Override
+    public boolean throwsErrors() {
+        return operation != RegisterOperation.RELEASE;
+    }
+}

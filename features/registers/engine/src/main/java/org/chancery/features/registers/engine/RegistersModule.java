@@ -1,0 +1,110 @@
+package org.chancery.features.registers.engine;
+
+import org.chancery.engine.EngineServices;
+import java.sql.Connection;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.form.LookupExtension;
+import org.chancery.engine.gate.OfficeZone;
+import org.chancery.engine.model.DeploymentExtension;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateExtension;
+import org.chancery.features.registers.IssuedDocumentService;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterLoadService;
+import org.chancery.features.registers.RegisterService;
+import org.chancery.features.registers.conformance.RegisterConformance;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.impl.util.ClockUtil;
+
+/** Connects registers to the engine. */
+public final class RegistersModule
+        implements ServiceExtension,
+                DeploymentExtension,
+                TemplateExtension,
+                CaseExtension,
+                ScenarioExtension,
+                LookupExtension {
+
+    @Override
+    public String id() {
+        return "registers";
+    }
+
+    @Override
+    public void register(ModuleContext c) {
+        StateMap map = new StateMap(
+                c.config().stateDirectory().map(directory -> directory.resolve("state-map.mv.db")),
+                c.ledger(),
+                c.transactions(),
+                c.clock());
+        DefaultRegisterLoadService loads = new DefaultRegisterLoadService(c);
+        c.services().register(RegisterService.class, new DefaultRegisterService(c, map));
+        c.services().register(RegisterLoadService.class, loads);
+        c.services().register(IssuedDocumentService.class, new DefaultIssuedDocumentService(c));
+        c.leaderTasks().addAll(List.of(loads::resume, map::recordRoots));
+        c.stopActions().addAll(List.of(loads::close, map::close));
+    }
+
+    @Override
+    public Set<String> declarationSuffixes() {
+        return Set.of(RegisterDeclaration.SUFFIX);
+    }
+
+    @Override
+    public List<Finding> check(Connection connection, Pack pack) {
+        return new RegisterDeployer(connection, pack).check();
+    }
+
+    @Override
+    public void onDeployed(Connection connection, Pack pack) {
+        new RegisterDeployer(connection, pack).deploy();
+    }
+
+    @Override
+    public void loadDemoData(EngineServices services, String file, String content) {
+        new DemoDataLoader(services).load(file, content);
+    }
+
+    @Override
+    public List<TaskTemplate> taskTemplates() {
+        return RegisterTask.TEMPLATES;
+    }
+
+    @Override
+    public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
+        EntryRepository.releaseAll(connection, ended.number());
+    }
+
+    @Override
+    public boolean contains(Connection main, String register, String key) {
+        LocalDate today = LocalDate.ofInstant(ClockUtil.getCurrentTime().toInstant(), OfficeZone.current());
+        return new EntryRepository(main, register)
+                .find(key, today, Optional.empty())
+                .filter(entry -> !entry.closed())
+                .isPresent();
+    }
+
+    @Override
+    public List<Sentence> sentences() {
+        return RegisterSentences.ALL;
+    }
+
+    @Override
+    public Set<String> caseEventTypes() {
+        return RegisterConformance.STEP_EVENTS;
+    }
+
+    @Override
+    public List<String> messageBundles() {
+        return List.of("org.chancery.features.registers.messages", "org.chancery.features.registers.screens");
+    }
+}

@@ -1,0 +1,61 @@
+package org.chancery.processes.registration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.chancery.engine.Actor;
+import org.chancery.engine.BacktestService;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelRevisionRef;
+
+/** Assertions on the business registration cases that other tests have left on a node. */
+final class RegistrationHistoryAssertions {
+
+    private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
+
+    private RegistrationHistoryAssertions() {}
+
+    /** Asserts that re-evaluating each decision and backtesting each ended case reproduces the records. */
+    static void assertReproducible(Engine engine) {
+        CaseService cases = engine.cases();
+        List<CaseService.Summary> all = cases.list(AUDITOR, "", 0, CaseService.MAX_RESULTS);
+        List<DecisionReevaluation> reruns = all.stream()
+                .map(CaseService.Summary::number)
+                .flatMap(number -> cases.auditTrail(AUDITOR, number).stream()
+                        .filter(step -> step.transition().equals("decision"))
+                        .map(CaseService.Step::leaf)
+                        .distinct()
+                        .flatMap(leaf -> cases.reevaluateDecisions(AUDITOR, number, leaf).stream()))
+                .toList();
+        assertThat(reruns)
+                .hasSizeGreaterThanOrEqualTo(all.size())
+                .allSatisfy(rerun ->
+                        assertThat(rerun.finding()).as("%s", rerun).isEqualTo(DecisionReevaluation.Finding.SAME));
+
+        BacktestService backtests = engine.service(BacktestService.class);
+        ModelFiles unchanged = engine.service(DraftService.class)
+                .files(AUDITOR, new ModelRevisionRef.DeployedVersion("est", 1));
+        String run = backtests.start(
+                AUDITOR,
+                new BacktestService.Request(
+                        "est", unchanged, Instant.EPOCH, CaseService.MAX_RESULTS, false));
+        long end = System.nanoTime() + Duration.ofSeconds(120).toNanos();
+        while (backtests.get(AUDITOR, run).state() == BacktestService.State.RUNNING && System.nanoTime() < end) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        int ended = (int) all.stream().filter(one -> one.ended().isPresent()).count();
+        System.out.printf("%d decisions made again, %d cases played again%n", reruns.size(), ended);
+        assertThat(ended).isPositive();
+        assertThat(backtests.cases(AUDITOR, run)).isEmpty();
+        assertThat(backtests.findLatestSummary(AUDITOR, unchanged))
+                .contains(new BacktestService.Summary(ended, 0, 0, 0, 0));
+    }
+}
