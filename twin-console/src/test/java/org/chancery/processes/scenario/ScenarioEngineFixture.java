@@ -201,7 +201,8 @@ public final class ScenarioEngineFixture implements AutoCloseable {
     }
 
     public void play(ServiceBundle service, String file) {
-        startScenario(Set.of("companyName", "address"));
+        // A scenario that counts the companies at an address uses addresses of its own.
+        startScenario(service.scenarios().get(file).contains("company-premises") ? Set.of("companyName") : Set.of("companyName", "address"));
         ScenarioInterpreter play =
                 new ScenarioInterpreter(driver, service.name(), ScenarioScript.findSharedDefaults(service.scenarios()));
         assertThat(play.run(new ScenarioScript(service.scenarios().get(file))))
