@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks tenancy erasures (ADR 0056), which belong to no case: one user requests, another confirms the same terms, and
+ * Checks the erasures of tenancies (ADR 0056) and of loaded entries, which belong to no case: one user requests, another confirms the same terms, and
  * exactly the confirmed keys are destroyed. Actors get a new pseudonym in each record without a case, so the records
  * are trusted on whether these two users acted and are data officers.
  */
@@ -48,20 +48,25 @@ final class TenancyErasureChecker {
     private final Map<String, ErasureTerms> open = new TreeMap<>();
 
     static boolean accepts(RecordStep step) {
-        return Set.of(REQUESTED, DECLINED, CONFIRMED, ERASED).contains(step.type())
+        return Set.of(REQUESTED, DECLINED, CONFIRMED, ERASED).contains(type(step))
                 && step.caseName().isEmpty();
+    }
+
+    private static String type(RecordStep step) {
+        return step.type().replaceFirst("^entry-", "tenancy-");
     }
 
     Optional<CheckerFinding> apply(RecordStep step) {
         String id = step.text("erasure");
         ErasureTerms terms = ErasureTerms.of(step);
-        Optional<String> violation = switch (step.type()) {
+        Optional<String> violation = switch (type(step)) {
             case REQUESTED -> checkRequest(id, terms.withConfirmer(""));
             case ERASED -> checkExecution(id, terms, step.texts("pending").isEmpty());
-            default -> checkDecision(id, terms, step.type().equals(CONFIRMED));
+            default -> checkDecision(id, terms, type(step).equals(CONFIRMED));
         };
+        String name = step.type().startsWith("entry-") ? "entries" : NAME;
         return violation.map(code -> new CheckerFinding(
-                CheckerFinding.Kind.DEVIATION, NAME, step.leaf(), step.number(), "", code, Map.of("erasure", id)));
+                CheckerFinding.Kind.DEVIATION, name, step.leaf(), step.number(), "", code, Map.of("erasure", id)));
     }
 
     private Optional<String> checkRequest(String id, ErasureTerms terms) {

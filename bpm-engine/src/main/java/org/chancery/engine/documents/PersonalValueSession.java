@@ -137,7 +137,8 @@ public final class PersonalValueSession implements PersonalValue.Store {
             throw CaseValues.tooLarge();
         }
         byte[] salt = AesGcm.randomBytes(SALT_BYTES);
-        byte[] content = json.getBytes(StandardCharsets.UTF_8);
+        int padding = Math.floorMod(-json.getBytes(StandardCharsets.UTF_8).length, PersonalValue.PADDED_BYTES);
+        byte[] content = (json + " ".repeat(padding)).getBytes(StandardCharsets.UTF_8);
         byte[] plain = ByteBuffer.allocate(SALT_BYTES + content.length)
                 .put(salt)
                 .put(content)
@@ -152,7 +153,7 @@ public final class PersonalValueSession implements PersonalValue.Store {
     }
 
     /** @return empty if a subject has been erased, or if the content does not match its commitment */
-    static Optional<PersonalValue> open(SubjectKeyStore keys, PersonalValue.Encrypted value) {
+    public static Optional<PersonalValue> open(SubjectKeyStore keys, PersonalValue.Encrypted value) {
         return JointKey.decrypt(keys, ASSOCIATED_DATA, value.ciphertext())
                 .filter(plain -> value.commitment()
                         .equals(JointKey.commitment(

@@ -14,6 +14,9 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
  */
 public record PersonalValue(Object value, Set<String> subjects, Set<String> modelTexts) {
 
+    /** Values are padded to a multiple of this many bytes of JSON, so that a ciphertext's length does not reveal short ones. */
+    public static final int PADDED_BYTES = 256;
+
     /** What a personal variable holds. Only {@link ExpressionScope} decrypts it. */
     public record Encrypted(byte[] ciphertext, String commitment) {}
 

@@ -414,7 +414,7 @@ final class DataFlowBuilder {
                             template.optionalInputs().contains(name) ? Input.ANY : Input.required(StaticType.ANY),
                             variables,
                             ready,
-                            true));
+                            !analysis.mayBePersonal.test(template, name)));
             template.personalInputs().stream()
                     .sorted()
                     .forEach(

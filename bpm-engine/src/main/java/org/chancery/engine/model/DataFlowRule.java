@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
@@ -22,6 +23,7 @@ import org.chancery.engine.model.DataFlowGraph.Trait;
 import org.chancery.engine.model.DataFlowGraph.Variable;
 import org.chancery.engine.model.DataFlowGraph.Write;
 import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.template.TemplateTask;
 import org.w3c.dom.Element;
 
 /**
@@ -30,8 +32,12 @@ import org.w3c.dom.Element;
  *
  * @param deployed finds the deployment that has the latest version of a process
  * @param callers deployed processes that may call one of the checked ones
+ * @param mayBePersonal tests whether a task's input may be personal
  */
-record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed, List<ParsedDeployment.Process> callers)
+record DataFlowRule(
+        Function<String, Optional<ParsedDeployment>> deployed,
+        List<ParsedDeployment.Process> callers,
+        BiPredicate<TemplateTask, String> mayBePersonal)
         implements ModelRule {
 
     private static final Set<String> WARNINGS = Set.of("data.empty-loop", "data.always-empty", "data.optional");
@@ -45,7 +51,7 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed, List<
     /** Returns errors and {@linkplain #isWarning warnings}. */
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
-        Analysis analysis = new Analysis(files, deployed, new ReachabilityGraph.Budget());
+        Analysis analysis = new Analysis(files, deployed, mayBePersonal, new ReachabilityGraph.Budget());
         for (ParsedDeployment.Process process : files.executableProcesses().toList()) {
             try {
                 analysis.check(process);
@@ -65,6 +71,7 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed, List<
 
         final ParsedDeployment files;
         final ReachabilityGraph.Budget budget;
+        final BiPredicate<TemplateTask, String> mayBePersonal;
         private final Function<String, Optional<ParsedDeployment>> deployed;
         private final Map<String, Optional<ParsedDeployment.Process>> processes = new HashMap<>();
         private final Map<String, ExpressionSignature> feel = new HashMap<>();
@@ -75,7 +82,9 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed, List<
         private Analysis(
                 ParsedDeployment files,
                 Function<String, Optional<ParsedDeployment>> deployed,
+                BiPredicate<TemplateTask, String> mayBePersonal,
                 ReachabilityGraph.Budget budget) {
+            this.mayBePersonal = mayBePersonal;
             this.budget = budget;
             this.files = files;
             this.deployed = deployed;
@@ -137,7 +146,7 @@ record DataFlowRule(Function<String, Optional<ParsedDeployment>> deployed, List<
 
         /** Reports a caller's first error at the called process, since the caller is not among the checked files. */
         private void checkCaller(ParsedDeployment.Process caller, ParsedDeployment.Process called) {
-            Analysis other = new Analysis(files, deployed, budget);
+            Analysis other = new Analysis(files, deployed, mayBePersonal, budget);
             other.check(caller);
             other.errors.stream()
                     .filter(error -> !errors.contains(error))

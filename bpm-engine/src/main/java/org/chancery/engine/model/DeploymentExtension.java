@@ -17,6 +17,14 @@ public interface DeploymentExtension extends EngineModule {
     /** Returns the pack's errors. Also called for drafts and on standbys, so it must neither write nor lock. */
     List<Finding> check(Connection connection, Pack pack);
 
+    /**
+     * Returns whether a declaration lets one of a task's {@linkplain TemplateTask#inputs inputs} be personal. The task
+     * may be in a deployed process that calls the pack, or that the pack calls.
+     */
+    default boolean allowsPersonalInput(Connection connection, Pack pack, TemplateTask task, String input) {
+        return false;
+    }
+
     /** Called in the transaction that deploys a pack without errors, in the main shard only. */
     void onDeployed(Connection connection, Pack pack);
 

@@ -23,6 +23,7 @@ import org.chancery.engine.PackManifest;
 import org.chancery.engine.expression.DmnModel;
 import org.chancery.engine.model.lint.BpmnLinter;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.template.TemplateTask;
 import org.operaton.bpm.engine.ParseException;
 import org.operaton.bpm.engine.Problem;
 import org.operaton.bpm.engine.ProcessEngineException;
@@ -50,6 +51,7 @@ final class DeploymentValidator {
     private final List<Finding> dataFlow;
     private final OrganisationRules organisation;
     private final Map<String, FieldValidator> fieldChecks;
+    private DeploymentExtension.Pack pack;
 
     /**
      * @param resources file name to content
@@ -59,7 +61,8 @@ final class DeploymentValidator {
         this.resources = new TreeMap<>(resources);
         this.fieldChecks = checker.fieldChecks();
         this.files = checker.read(resources, DeploymentValidator::isDeployed, readErrors);
-        this.dataFlow = applyRules(List.of(new DataFlowRule(key -> readDeployed(checker, key), findCallers(checker))));
+        this.dataFlow = applyRules(List.of(
+                new DataFlowRule(key -> readDeployed(checker, key), findCallers(checker), this::allowsPersonalInput)));
         this.organisation = checkOrganisation ? OrganisationRules.read(connection()) : new OrganisationRules(Set.of());
         this.linters = files.processes().stream()
                 .map(file -> new BpmnLinter(file.name(), file.graph()))
@@ -106,7 +109,19 @@ final class DeploymentValidator {
     }
 
     private void forEachModule(BiConsumer<DeploymentExtension, DeploymentExtension.Pack> action) {
-        EngineModules.implementing(DeploymentExtension.class).forEach(module -> action.accept(module, toPack()));
+        EngineModules.implementing(DeploymentExtension.class).forEach(module -> action.accept(module, pack()));
+    }
+
+    private boolean allowsPersonalInput(TemplateTask task, String input) {
+        return EngineModules.implementing(DeploymentExtension.class).stream()
+                .anyMatch(module -> module.allowsPersonalInput(connection(), pack(), task, input));
+    }
+
+    private DeploymentExtension.Pack pack() {
+        if (pack == null) {
+            pack = toPack();
+        }
+        return pack;
     }
 
     private DeploymentExtension.Pack toPack() {

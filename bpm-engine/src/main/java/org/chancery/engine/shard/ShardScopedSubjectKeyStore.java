@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.persistence.EngineSubjectKeyStore;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -25,6 +26,15 @@ public final class ShardScopedSubjectKeyStore implements SubjectKeyStore {
     /** Returns the key store of any shard, including the main one. */
     public static SubjectKeyStore of(String shard, SubjectKeyStore delegate) {
         return shard.equals(ShardRegistry.MAIN) ? delegate : new ShardScopedSubjectKeyStore(shard, delegate);
+    }
+
+    /** Returns the main shard's key store, given that of any shard. */
+    public static SubjectKeyStore main(SubjectKeyStore keys) {
+        return switch (keys) {
+            case EngineSubjectKeyStore engine -> new EngineSubjectKeyStore(main(engine.delegate()));
+            case ShardScopedSubjectKeyStore scoped -> scoped.delegate;
+            default -> keys;
+        };
     }
 
     @Override

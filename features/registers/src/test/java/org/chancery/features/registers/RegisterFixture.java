@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.FieldValidator;
 import org.chancery.engine.LicenceNodeFixture;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PermitFixture;
@@ -30,6 +32,9 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /** A node without Raft that runs the {@link ParcelPack}. */
 public final class RegisterFixture implements AutoCloseable {
@@ -40,6 +45,18 @@ public final class RegisterFixture implements AutoCloseable {
     public static final Actor OTHER_CLERK = new Actor("p-tax", "tax", Set.of(Role.CLERK), Set.of("tax"));
     public static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
     public static final Actor ANALYST = new Actor("p-analyst", "amr", Set.of(Role.ANALYST), Set.of());
+
+    static final Map<String, FieldValidator> CHECKS = Map.of("upper-case", new FieldValidator() {
+        @Override
+        public String normalize(String entered) {
+            return entered.strip().toUpperCase(Locale.ROOT);
+        }
+
+        @Override
+        public Optional<String> validate(String value) {
+            return Optional.empty();
+        }
+    });
 
     public final InMemoryLedger ledger = new InMemoryLedger();
     public final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
@@ -81,9 +98,8 @@ public final class RegisterFixture implements AutoCloseable {
     }
 
     static EngineConfig config(String node, Path directory, ModelFiles pack) {
-        ServiceBundle bundle = new ServiceBundle("create", pack.resources(), Map.of());
-        return new EngineConfig(
-                        node, DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false)
+        ServiceBundle bundle = new ServiceBundle(pack.manifest().orElseThrow().process(), pack.resources(), Map.of());
+        return new EngineConfig(node, DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), CHECKS, false)
                 .withDataDirectory(directory);
     }
 
@@ -147,6 +163,13 @@ public final class RegisterFixture implements AutoCloseable {
                 .atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)
                 .until(() -> loads().get(REGISTRAR, load), found -> found.state() == RegisterLoadService.State.DONE);
+    }
+
+    /** Returns the first column of a query's rows. */
+    List<String> query(String sql) {
+        return new TransactionRunner(
+                        (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration())
+                .run(connection -> Jdbc.strings(connection, sql));
     }
 
     /** Returns the records as a third party sees them. */

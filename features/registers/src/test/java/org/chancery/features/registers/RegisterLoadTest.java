@@ -81,7 +81,7 @@ class RegisterLoadTest {
             number,area,validFrom/a,1,today | 2 validFrom field.date
             number,size/a,1                 | 1 size load.column
             number,area,area/a,1,1          | 1 area load.column
-            number,area,owner/a,1,Jane      | 1 owner load.personal
+            number,area,closed/a,1,true     | 1 closed load.column
             area/1                          | 1 number load.no-key
             number,area                     | 0  load.empty
             """)

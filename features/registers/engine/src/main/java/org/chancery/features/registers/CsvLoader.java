@@ -131,10 +131,7 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
         Set<String> seen = new HashSet<>();
         for (String column : columns) {
             Optional<FormField> field = declaration.field(column);
-            if (field.filter(FormField::personal).isPresent()) {
-                return Optional.of(problem(1, column, "load.personal"));
-            }
-            if (field.isEmpty() && !column.equals(RegisterLoadService.VALID_FROM) || !seen.add(column)) {
+            if (field.isEmpty() && !RegisterLoadService.isBuiltIn(declaration, column) || !seen.add(column)) {
                 return Optional.of(problem(1, column.substring(0, Math.min(column.length(), 64)), "load.column"));
             }
         }

@@ -12,7 +12,6 @@ import org.chancery.engine.form.FormField;
  * {@code option.KEY.VALUE} and {@code invariant.NAME} translate it.
  *
  * @param key the field that identifies an entry
- * @param open whether anyone may read the keys and the values that are not personal
  * @param custodian the department that reads all values, and loads files
  * @param indexes the fields by which entries can be searched
  * @param fileHash the field with the SHA-256 of a file in lower-case hex, against which readers can check their copy
@@ -25,7 +24,7 @@ public record RegisterDeclaration(
         String name,
         List<FormField> fields,
         String key,
-        boolean open,
+        Visibility visibility,
         String custodian,
         Set<String> indexes,
         Optional<String> fileHash,
@@ -49,6 +48,23 @@ public record RegisterDeclaration(
 
     /** The longest key, and the longest indexed prefix of a value, in UTF-16 units. */
     public static final int MAX_KEY_LENGTH = 128;
+
+    /** Who may know the keys, and the values that are not personal. */
+    public enum Visibility {
+        OPEN,
+        /** The custodian and auditors. */
+        CLOSED,
+        /** The custodian. The key and all other fields are personal. */
+        PERSONAL
+    }
+
+    public boolean open() {
+        return visibility == Visibility.OPEN;
+    }
+
+    public boolean personal() {
+        return visibility == Visibility.PERSONAL;
+    }
 
     public Optional<DocumentType> document(String name) {
         return documents.stream().filter(type -> type.name().equals(name)).findFirst();

@@ -22,6 +22,9 @@ public interface RegisterLoadService {
     /** The optional column with the first day on which a row applies; by default the day on which it is written. */
     String VALID_FROM = "validFrom";
 
+    /** The optional column of a personal register in which {@code true} ends the entry. */
+    String CLOSED = "closed";
+
     /** The most rows of one call to {@link #check} or {@link #stage}. */
     int MAX_BATCH_ROWS = 500;
 
@@ -29,6 +32,11 @@ public interface RegisterLoadService {
     int MAX_BATCH_BYTES = 100_000;
 
     int MAX_ROWS = 1_000_000;
+
+    /** Returns whether a file may have this column although it is not a field. */
+    static boolean isBuiltIn(RegisterDeclaration register, String column) {
+        return column.equals(VALID_FROM) || register.personal() && column.equals(CLOSED);
+    }
 
     /**
      * Reports what loading these rows would do now. Changes nothing.
@@ -75,7 +83,7 @@ public interface RegisterLoadService {
     List<Load> list(Actor actor, String register);
 
     /**
-     * Returns a batch for review; empty once it is written.
+     * Returns a batch for review; empty once it is written. A row that can no longer be decrypted has no cells.
      *
      * @param batch from 0 to {@link Load#batches}, exclusive
      */

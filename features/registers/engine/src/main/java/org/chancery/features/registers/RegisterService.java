@@ -16,7 +16,7 @@ import org.chancery.engine.RouteByCase;
 /**
  * Reads registers (ADR 0060). Only the steps of cases and {@linkplain RegisterLoadService approved loads} write them.
  * Anyone may read an open register; a closed one needs its custodian's department or an auditor. Only the custodian sees
- * personal values. A register that the user may not read is {@link EngineException.NotFound}. Thread-safe.
+ * personal values, and the entries of a personal register, which has neither searches nor extracts. A register that the user may not read is {@link EngineException.NotFound}. Thread-safe.
  */
 public interface RegisterService {
 
@@ -42,6 +42,13 @@ public interface RegisterService {
      */
     @Permission(OBJECT)
     Page search(Actor actor, String register, String field, String prefix, String after);
+
+    /**
+     * Returns the key to pass to {@link #find} and {@link #history}. For a personal register that is a reference, which
+     * does not reveal the key and may therefore appear in a URL. For any other it is the key itself.
+     */
+    @Permission(OBJECT)
+    String locate(Actor actor, String register, String key);
 
     /**
      * Returns the version that applied on a day, according to what had been recorded by a moment. It may be closed.

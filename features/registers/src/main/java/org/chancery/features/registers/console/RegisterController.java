@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,6 +24,8 @@ import org.chancery.features.registers.RegisterService;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebInputException;
@@ -75,6 +78,15 @@ class RegisterController {
         return new Entry(Version.of(entry), context.registers().isHeld(reader(), register, key));
     }
 
+    @Operation(summary = "Returns the version that applies today, for a personal key that must not appear in a URL")
+    @PermitAll
+    @PostMapping("/api/registers/{register}/find")
+    Entry findPersonalEntry(@PathVariable String register, @RequestBody Lookup lookup) {
+        requireKey(register, Objects.requireNonNullElse(lookup.key(), ""));
+        String reference = context.registers().locate(reader(), register, lookup.key());
+        return findEntry(register, reference, Optional.empty(), Optional.empty());
+    }
+
     @Operation(summary = "Lists up to 50 versions of an entry, newest first", description = PUBLIC)
     @GetMapping("/api/registers/{register}/history")
     List<Version> listVersions(
@@ -119,6 +131,15 @@ class RegisterController {
 
     private static ResponseEntity<byte[]> download(String name, String extract) {
         return DownloadResponses.text(name.replaceAll("[^A-Za-z0-9._]+", "-") + ".extract", extract);
+    }
+
+    record Lookup(String key) {
+
+        /** Spring logs request bodies at the debug level. */
+        @Override
+        public String toString() {
+            return "(personal)";
+        }
     }
 
     record Description(

@@ -76,13 +76,15 @@ public class RegisterEntryView extends AbstractRegisterView {
         List<Entry> newest = registers.history(reader, name, key, Integer.MAX_VALUE);
         boolean past = !parameter("on").isEmpty() || !parameter("by").isEmpty();
 
-        addHeading(url(""), formatter.title(), key);
+        boolean personal = register.declaration().personal();
+        String absent = personal ? "registers.personal.absent" : "registers.absent";
+        addHeading(url(""), formatter.title(), personal ? t("registers.personal.entry") : key);
         if (registers.isHeld(reader, name, key)) {
             add(MessageBanner.note(t("registers.held"), t("registers.held.text")));
         }
         Section today = Widgets.styled(new Section(new H2(t("registers.current"))), "entry-current");
         today.add(current.map(entry -> version(entry, !past))
-                .orElseGet(() -> Widgets.emptyState(t(newest.isEmpty() ? "registers.absent" : "registers.not-yet"))));
+                .orElseGet(() -> Widgets.emptyState(t(newest.isEmpty() ? absent : "registers.not-yet"))));
         newest.stream()
                 .findFirst()
                 .filter(latest -> latest.version() > current.map(Entry::version).orElse(0))
@@ -94,7 +96,9 @@ public class RegisterEntryView extends AbstractRegisterView {
             int before = number("before", Integer.MAX_VALUE);
             addHistory(before == Integer.MAX_VALUE ? newest : registers.history(reader, name, key, before));
         }
-        addExtract(newest.isEmpty());
+        if (!personal) {
+            addExtract(newest.isEmpty());
+        }
     }
 
     private Div version(Entry entry, boolean withFileCheck) {
@@ -205,6 +209,7 @@ public class RegisterEntryView extends AbstractRegisterView {
     /** Auditors know that a load wrote a version, but cannot open it. */
     private Optional<Node> source(Entry entry) {
         return entry.change() == RegisterService.Change.LOAD
+                        || register.declaration().personal()
                 ? entry.source()
                         .filter(load -> register.custodian())
                         .map(load -> StaticTable.anchor(url("/loads/" + load), t("registers.load.open")))

@@ -54,7 +54,7 @@ record RegisterFormatter(
         if (entry.erased().contains(field)) {
             return messages.apply("field.erased");
         }
-        return field.equals(declaration.key())
+        return field.equals(declaration.key()) && !declaration.personal()
                 ? entry.key()
                 : format(field, entry.values().get(field));
     }

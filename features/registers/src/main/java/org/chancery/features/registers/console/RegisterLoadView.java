@@ -176,7 +176,9 @@ public class RegisterLoadView extends AbstractRegisterView {
         int part = Math.min(number("part", 1), load.batches());
         List<Row> rows = context.loads().staged(CurrentUser.actor(), load.id(), part - 1);
         List<String> columns = Stream.concat(
-                        formatter.fields().stream().map(RegisterField::key), Stream.of(RegisterLoadService.VALID_FROM))
+                        formatter.fields().stream().map(RegisterField::key),
+                        Stream.of(RegisterLoadService.VALID_FROM, RegisterLoadService.CLOSED))
+                .distinct()
                 .filter(column -> rows.stream().anyMatch(row -> row.cells().containsKey(column)))
                 .toList();
         String title = t("registers.load.review", part, load.batches());

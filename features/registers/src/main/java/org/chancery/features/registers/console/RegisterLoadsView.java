@@ -49,10 +49,7 @@ public class RegisterLoadsView extends AbstractRegisterView {
                 context.loads().list(CurrentUser.actor(), register.declaration().name());
         feedback = new FeedbackArea();
         result = new Div();
-        String columns = formatter.fields().stream()
-                .filter(field -> !field.personal())
-                .map(RegisterField::key)
-                .collect(Collectors.joining(","));
+        String columns = formatter.fields().stream().map(RegisterField::key).collect(Collectors.joining(","));
         addHeading(url(""), formatter.title(), t("registers.loads.title"));
         add(
                 Widgets.lead(t("registers.loads.lead")),

@@ -34,17 +34,21 @@ public class RegisterSearchView extends AbstractRegisterView {
     @Override
     void show(BeforeEnterEvent event) {
         RegisterDeclaration declaration = register.declaration();
+        addHeading("registers", t("registers.all"), formatter.title());
+        add(Widgets.lead(t("registers.kept-by", Widgets.departmentName(this, declaration.custodian()))));
+        if (register.custodian()) {
+            add(new Paragraph(new Anchor(url("/loads"), t("registers.loads.title"))));
+        }
+        if (declaration.personal()) {
+            add(register.custodian() ? exactKeyForm() : new Paragraph(t("registers.personal.text")));
+            return;
+        }
         String index = declaration.indexes().contains(parameter("field")) ? parameter("field") : "";
         String field = index.isEmpty() ? declaration.key() : index;
         String prefix = parameter("q");
         Page page = context.registers()
                 .search(RegistersConsoleModule.reader(), declaration.name(), field, prefix, parameter("after"));
 
-        addHeading("registers", t("registers.all"), formatter.title());
-        add(Widgets.lead(t("registers.kept-by", Widgets.departmentName(this, declaration.custodian()))));
-        if (register.custodian()) {
-            add(new Paragraph(new Anchor(url("/loads"), t("registers.loads.title"))));
-        }
         add(searchForm(index, prefix));
         if (page.entries().isEmpty()) {
             add(Widgets.emptyState(t(prefix.isEmpty() ? "registers.empty" : "registers.no-match")));
@@ -63,6 +67,24 @@ public class RegisterSearchView extends AbstractRegisterView {
                 .ifPresent(next -> pager.add(
                         new Anchor(url("", "field", index, "q", prefix, "after", next), t("registers.next-page"))));
         add(pager);
+    }
+
+    /** Opens the entry by its reference, so that the key is in no URL. */
+    private SimpleForm exactKeyForm() {
+        SimpleForm form = Widgets.styled(new SimpleForm(context.errors()), "register-form");
+        String label = formatter.label(register.declaration().key());
+        LabelledField key = form.addField(
+                        "q", LabelledField.textInput("register-query", label, t("registers.personal.text")))
+                .with("maxlength", String.valueOf(RegisterDeclaration.MAX_KEY_LENGTH))
+                .with("autocomplete", "off");
+        return form.onSubmit(t("registers.search"), () -> {
+            String reference = context.registers()
+                    .locate(
+                            RegistersConsoleModule.reader(),
+                            register.declaration().name(),
+                            key.value());
+            ConsoleNavigator.navigate(url("/entry", "key", reference));
+        });
     }
 
     private SimpleForm searchForm(String index, String prefix) {

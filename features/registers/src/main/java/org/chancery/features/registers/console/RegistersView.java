@@ -40,7 +40,12 @@ public class RegistersView extends AbstractConsoleView {
                             "registers/" + declaration.name(),
                             context.formatter(register, getLocale()).title()),
                     StaticTable.text(Widgets.departmentName(this, declaration.custodian())),
-                    StaticTable.text(t(declaration.open() ? "registers.readers.open" : "registers.readers.closed"))));
+                    StaticTable.text(t(
+                            switch (declaration.visibility()) {
+                                case OPEN -> "registers.readers.open";
+                                case CLOSED -> "registers.readers.closed";
+                                case PERSONAL -> "registers.readers.personal";
+                            }))));
         }
         add(table.toComponent());
     }

@@ -29,6 +29,9 @@ record RegisterSuggestionProvider(Engine engine) implements SuggestionProvider {
         RegisterService registers = engine.service(RegisterService.class);
         try {
             RegisterDeclaration declaration = registers.get(user, register).declaration();
+            if (declaration.personal()) {
+                return List.of();
+            }
             return Stream.concat(Stream.of(declaration.key()), declaration.indexes().stream())
                     .flatMap(field -> registers.search(user, register, field, prefix, "").entries().stream())
                     .map(Entry::key)

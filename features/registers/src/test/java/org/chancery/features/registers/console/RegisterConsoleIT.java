@@ -72,7 +72,12 @@ class RegisterConsoleIT {
               {"type":"select","key":"level","values":[{"value":"city","label":"city"}],"properties":{"privacy":"public"}},
               {"type":"textfield","key":"sha","properties":{"privacy":"public"}}]}""";
 
+    private static final String BARRED = """
+            {"id":"barred","type":"default","register":{"key":"owner","custodian":"amr","visibility":"personal"},
+             "components":[{"type":"textfield","key":"owner"},{"type":"textfield","key":"topic"}]}""";
+
     private static final String ENGLISH = """
+            register.barred=Barred persons
             register.plots=Land plots
             register.bylaws=Bylaws
             invariant.area=The area is positive
@@ -84,6 +89,7 @@ class RegisterConsoleIT {
             """;
 
     private static final String CHINESE = """
+            register.barred=任职限制名单
             register.plots=宗地登记簿
             register.bylaws=规章登记簿
             invariant.area=面积须为正数
@@ -112,6 +118,7 @@ class RegisterConsoleIT {
         ConsoleFixture.awaitWritable(engine);
         Map<String, String> files = new HashMap<>(
                 Map.of("bylaws.register", BYLAWS, "create_en.properties", ENGLISH, "create_zh_CN.properties", CHINESE));
+        files.put("barred.register", BARRED);
         ParcelPack.files("closed")
                 .texts()
                 .forEach((name, text) -> files.put(
@@ -452,6 +459,46 @@ class RegisterConsoleIT {
         page.locator(".file-choice input[type=file]")
                 .setInputFiles(new FilePayload("bylaws.register", "application/octet-stream", BYLAWS.getBytes(UTF_8)));
         assertThat(page.locator(".file-choice li > code")).hasText("bylaws.register");
+    }
+
+    @Test
+    void personalEntryIsFoundAndErasedWithoutItsKeyInAUrl() throws Exception {
+        String id = "650102199003074516";
+        String load = json(post("registrar", "/barred/loads", "owner,topic\n" + id + ",Water"))
+                .path("load")
+                .asString();
+        json(post("registrar2", "/barred/loads/" + load + "/approve", ""));
+        HttpRequest.Builder find = request("api/registers/barred/find")
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"" + id + "\"}"));
+        assertThat(json(send("registrar", find.copy()))
+                        .at("/entry/values/topic")
+                        .asString())
+                .isEqualTo("Water");
+        assertThat(send("auditor", find.copy()).statusCode()).isEqualTo(403);
+
+        Page clerk = console.openAs("registrar", "en", ColorScheme.LIGHT, 1280, 800);
+        clerk.navigate("registers/barred");
+        clerk.locator("#register-query").fill(id);
+        screens.check(clerk, "personal-search", "en");
+        clerk.locator("#register-query").press("Enter");
+        assertThat(clerk.locator(".entry-current")).containsText(id);
+        assertThat(clerk.url() + clerk.title()).doesNotContain(id);
+        screens.check(clerk, "personal-entry", "en");
+
+        Page officer = console.openAs("officer", "en", ColorScheme.LIGHT, 1280, 800);
+        officer.navigate("erasures?register=barred");
+        officer.locator("#erasure-entry-key input").fill(id);
+        screens.check(officer, "personal-erasure", "en");
+        officer.locator("section .search-bar button").click();
+        assertThat(officer.locator(".erasure-decision")).containsText(id);
+        Page second = console.openAs("officer2", "en", ColorScheme.LIGHT, 1280, 800);
+        second.navigate(officer.url());
+        second.locator(".erasure-decision button.primary").click();
+        String certificate =
+                second.locator("a[href^='receipts/erasures/entries/']").getAttribute("href");
+        assertThat(second.request().get(certificate).text()).contains("entry-erased");
+        assertThat(send("registrar", find.copy()).statusCode()).isEqualTo(404);
     }
 
     private static void choose(Page page, String input, String content) {

@@ -28,7 +28,7 @@ class RegisterFormatterTest {
                         "dogs",
                         List.of(),
                         "chip",
-                        true,
+                        RegisterDeclaration.Visibility.OPEN,
                         "amr",
                         Set.of(),
                         Optional.empty(),

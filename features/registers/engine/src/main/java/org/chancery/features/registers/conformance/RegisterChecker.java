@@ -119,18 +119,24 @@ final class RegisterChecker implements ModuleChecker {
             report(event, "register-undeployed");
         }
         put(WitnessState.slotOfKey("#register", register), event.text("file"));
-        state.summary().registers().put(register, parseRules(text, processes));
+        state.summary()
+                .registers()
+                .compute(register, (name, old) -> parseRules(text, processes, old != null && old.hidesKeys()));
     }
 
-    private static Rules parseRules(String declaration, List<String> processes) {
+    private static Rules parseRules(String declaration, List<String> processes, boolean hidKeys) {
         JsonNode rules =
                 JsonCodec.parse(declaration.getBytes(StandardCharsets.UTF_8)).path("register");
         Map<String, String> invariants = new TreeMap<>();
         rules.path("invariants").forEachEntry((name, condition) -> invariants.put(name, condition.asText()));
+        boolean personal = rules.path("visibility").asText().equals("personal");
         return new Rules(
                 rules.path("visibility").asText().equals("open"),
-                Stream.concat(processes.stream(), texts(rules.path("writers")).stream())
-                        .toList(),
+                personal || hidKeys,
+                personal
+                        ? List.of()
+                        : Stream.concat(processes.stream(), texts(rules.path("writers")).stream())
+                                .toList(),
                 texts(rules.path("readers")),
                 texts(rules.path("overrideHolds")),
                 invariants);

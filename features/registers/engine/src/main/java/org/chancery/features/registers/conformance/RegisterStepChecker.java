@@ -115,16 +115,26 @@ final class RegisterStepChecker {
     }
 
     /** Compares the register and, if its variable is public, the key. */
-    private static boolean matchesModel(Task task, Event event) {
+    private boolean matchesModel(Task task, Event event) {
         String register = event.text("register");
         String keyVariable = task.properties().get("entryKey");
         return register.equals(task.properties().get("registerName"))
                 && (!task.facts().containsKey(keyVariable)
+                        || isPersonalRead(task, event)
                         || slot(event)
                                 .equals(WitnessState.slotOfKey(
                                         register,
                                         CaseValues.toText(task.facts().get(keyVariable))
                                                 .strip())));
+    }
+
+    /** Such a read names no key. A shard's ledger has no declarations, so there it may be of any register. */
+    private boolean isPersonalRead(Task task, Event event) {
+        Rules rules = state.summary().registers().get(event.text("register"));
+        return event.type().equals("entry-read")
+                && "false".equals(task.properties().get("lockEntry"))
+                && !event.members().containsKey("keyHash")
+                && (rules == null || rules.hidesKeys());
     }
 
     /** @param reason the recorded error; empty if the step succeeded */

@@ -17,8 +17,10 @@ final class WitnessState {
 
     private static final int MAX_PAGES_IN_MEMORY = 4_000;
 
+    /** @param hidesKeys whether the register is personal, or was when a read that takes no lock may have begun */
     record Rules(
             boolean open,
+            boolean hidesKeys,
             List<String> writers,
             List<String> readers,
             List<String> overrideHolds,

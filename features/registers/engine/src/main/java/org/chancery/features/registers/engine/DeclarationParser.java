@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
+import org.chancery.features.registers.RegisterLoadService;
 
 /** Parses and validates the file that declares a register. */
 final class DeclarationParser {
@@ -64,12 +66,17 @@ final class DeclarationParser {
         require(form.id().matches(TemplateProperties.CODE), "declaration.name", form.id());
         rules.fieldNames().forEachRemaining(name -> require(RULES.contains(name), "declaration.rule", name));
         String visibility = rules.path("visibility").asText("closed");
-        require(visibility.matches("open|closed"), "declaration.rule", "visibility");
+        require(visibility.matches("open|closed|personal"), "declaration.rule", "visibility");
+        if (visibility.equals("personal")) {
+            rules.fieldNames()
+                    .forEachRemaining(name -> require(
+                            name.matches("key|visibility|custodian|readers"), "declaration.personal-rule", name));
+        }
         RegisterDeclaration declaration = new RegisterDeclaration(
                 form.id(),
                 form.fields(),
                 rules.path("key").asText(),
-                visibility.equals("open"),
+                RegisterDeclaration.Visibility.valueOf(visibility.toUpperCase(Locale.ROOT)),
                 rules.path("custodian").asText(),
                 names(rules, "indexes"),
                 Optional.of(rules.path("fileHash"))
@@ -139,11 +146,15 @@ final class DeclarationParser {
 
     private static void validate(RegisterDeclaration declaration) {
         require(declaration.custodian().matches(TemplateProperties.CODE), "declaration.custodian", "");
-        require(isPublicText(declaration, declaration.key()), "declaration.key", declaration.key());
+        require(isText(declaration, declaration.key(), declaration.personal()), "declaration.key", declaration.key());
         declaration
                 .fileHash()
-                .ifPresent(name -> require(isPublicText(declaration, name), "declaration.rule", "fileHash"));
+                .ifPresent(name -> require(isText(declaration, name, false), "declaration.rule", "fileHash"));
         for (FormField field : declaration.fields()) {
+            if (declaration.personal()) {
+                require(field.personal(), "declaration.personal-field", field.key());
+                require(!field.key().equals(RegisterLoadService.CLOSED), "declaration.reserved", field.key());
+            }
             require(
                     !BUILT_IN_FIELDS.contains(field.key()) && !field.key().equals(PREVIOUS),
                     "declaration.reserved",
@@ -177,10 +188,10 @@ final class DeclarationParser {
                         name));
     }
 
-    private static boolean isPublicText(RegisterDeclaration declaration, String name) {
+    private static boolean isText(RegisterDeclaration declaration, String name, boolean personal) {
         return declaration
                 .field(name)
-                .filter(field -> field.kind() == FormField.Kind.TEXT && !field.personal())
+                .filter(field -> field.kind() == FormField.Kind.TEXT && field.personal() == personal)
                 .isPresent();
     }
 

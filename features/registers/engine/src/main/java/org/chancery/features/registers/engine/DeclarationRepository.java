@@ -39,6 +39,14 @@ record DeclarationRepository(Connection connection) {
                     || declaration.readers().contains(process);
         }
 
+        /** Returns false for a task that would reveal something about a personal register's entry. */
+        boolean supports(RegisterTask task) {
+            return !declaration.personal()
+                    || task.operation() == RegisterOperation.FIND
+                            && !task.locks()
+                            && task.outputs().isEmpty();
+        }
+
         /** Personal values need the owner's permission even in an open register. */
         boolean allows(String process, RegisterTask task) {
             return writers().contains(process)

@@ -62,9 +62,14 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
         return new RowPlanner(
                 new EntryFactory(register, context.config(), load),
                 entries,
+                keys(connection, register),
                 update,
                 load.isEmpty() && entries.isEmpty(),
                 entries.hasHolds());
+    }
+
+    private EntryKeys keys(Connection connection, RegisterDeclaration register) {
+        return new EntryKeys(register, context.keys(), new EntryRepository(connection, register.name()));
     }
 
     @Override
@@ -105,7 +110,7 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
                 throw rejection("load.too-many", MAX_ROWS);
             }
             if (!rows.isEmpty()) {
-                loads.append(load, rows, expected);
+                loads.append(load, keys(loads.connection(), register).encrypt(rows), expected);
             }
         });
     }
@@ -165,8 +170,14 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
 
     @Override
     public List<Row> staged(Actor actor, String id, int batch) {
-        get(actor, id);
-        return context.transactions().run(connection -> new LoadRepository(connection).findBatch(id, batch));
+        String register = get(actor, id).register();
+        return context.transactions().run(connection -> {
+            EntryKeys keys = keys(connection, requireCustodian(connection, actor, register));
+            return new LoadRepository(connection)
+                    .findBatch(id, batch).stream()
+                            .map(row -> keys.decrypt(row).orElseGet(() -> new Row(row.line(), Map.of())))
+                            .toList();
+        });
     }
 
     /** Cancels expired loads, and starts writing the approved ones. A background task of the leader. */
@@ -214,7 +225,7 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
         int storedLength = 0;
         int done = 0;
         for (; done < rows.size(); done++) {
-            RowPlanner.Plan plan = planner.plan(rows.get(done));
+            RowPlanner.Plan plan = planner.planStaged(rows.get(done));
             if (plan.next().isPresent()) {
                 EntryVersion entry = plan.next().get();
                 Map<String, Object> item = entry.toPublic();

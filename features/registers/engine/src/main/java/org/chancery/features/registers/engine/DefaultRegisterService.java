@@ -46,7 +46,8 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
 
     @Override
     public Register get(Actor actor, String register) {
-        return read(actor, register, (declared, entries) -> toRegister(entries.connection(), declared, actor));
+        return context.transactions()
+                .run(connection -> toRegister(connection, requireVisible(connection, actor, register), actor));
     }
 
     private static Register toRegister(Connection connection, Declared declared, Actor actor) {
@@ -60,6 +61,7 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     public Page search(Actor actor, String register, String field, String prefix, String after) {
         return read(actor, register, (declared, entries) -> {
             RegisterDeclaration declaration = declared.declaration();
+            requireNotPersonal(declaration);
             if (!field.equals(declaration.key()) && !declaration.indexes().contains(field)) {
                 throw new EngineException.InvalidInput("field", "register.not-indexed", Map.of());
             }
@@ -78,6 +80,29 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     }
 
     @Override
+    public String locate(Actor actor, String register, String key) {
+        return read(
+                actor,
+                register,
+                (declared, entries) -> new EntryKeys(declared.declaration(), context.keys(), entries)
+                        .locate(key, context.config().checks()));
+    }
+
+    /** A personal key that is passed in place of its reference must not read as "no entry". */
+    private static String storedKey(Declared declared, String key) {
+        if (!key.matches("[\\w-]{43}")) {
+            requireNotPersonal(declared.declaration());
+        }
+        return key.strip();
+    }
+
+    private static void requireNotPersonal(RegisterDeclaration declaration) {
+        if (declaration.personal()) {
+            throw new EngineException.NotPermitted("register.personal", Map.of("register", declaration.name()));
+        }
+    }
+
+    @Override
     public Optional<Entry> find(
             Actor actor, String register, String key, Optional<LocalDate> validOn, Optional<Instant> recordedBy) {
         LocalDate day = validOn.orElseGet(() ->
@@ -85,8 +110,8 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
         return read(
                 actor,
                 register,
-                (declared, entries) ->
-                        entries.find(key.strip(), day, recordedBy).map(entry -> toEntry(entry, declared, actor)));
+                (declared, entries) -> entries.find(storedKey(declared, key), day, recordedBy)
+                        .map(entry -> toEntry(entry, declared, actor)));
     }
 
     @Override
@@ -94,7 +119,7 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
         return read(
                 actor,
                 register,
-                (declared, entries) -> entries.history(key.strip(), before, PAGE_SIZE).stream()
+                (declared, entries) -> entries.history(storedKey(declared, key), before, PAGE_SIZE).stream()
                         .map(entry -> toEntry(entry, declared, actor))
                         .toList());
     }
@@ -109,6 +134,7 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
 
     @Override
     public String extract(Actor actor, String register, String key) {
+        requireNotPersonal(get(actor, register).declaration());
         String stripped = key.strip();
         Optional<EntryVersion> latest = read(actor, register, (declared, entries) -> entries.findLatest(stripped));
         int known = latest.map(EntryVersion::version).orElse(0);
@@ -169,12 +195,19 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
 
     private <T> T read(Actor actor, String register, BiFunction<Declared, EntryRepository, T> query) {
         return context.transactions().run(connection -> {
-            Declared declared = new DeclarationRepository(connection)
-                    .find(register)
-                    .filter(found -> mayRead(found, actor))
-                    .orElseThrow(() -> new EngineException.NotFound("register", register));
+            Declared declared = requireVisible(connection, actor, register);
+            if (declared.declaration().personal() && !declared.isCustodian(actor)) {
+                throw new EngineException.NotPermitted("register.custodian-only", Map.of("register", register));
+            }
             return query.apply(declared, new EntryRepository(connection, register));
         });
+    }
+
+    private static Declared requireVisible(Connection connection, Actor actor, String register) {
+        return new DeclarationRepository(connection)
+                .find(register)
+                .filter(found -> mayRead(found, actor))
+                .orElseThrow(() -> new EngineException.NotFound("register", register));
     }
 
     private static boolean mayRead(Declared declared, Actor actor) {

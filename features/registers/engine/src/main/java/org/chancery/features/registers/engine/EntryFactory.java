@@ -31,7 +31,7 @@ import org.chancery.features.registers.RegisterService.Change;
 /**
  * Builds the next version of an entry, and checks it against the declaration. Used within one engine command.
  *
- * @param source the case number or the id of the load
+ * @param source the case number or the id of the load; empty for a dry run, which encrypts nothing
  */
 record EntryFactory(
         RegisterDeclaration declaration, FormInputValidator fields, ZoneId zone, Instant now, String source) {
@@ -72,11 +72,16 @@ record EntryFactory(
         Map<String, PersonalValue.Encrypted> personal =
                 new TreeMap<>(active.map(EntryVersion::personal).orElse(Map.of()));
         List<Problem> problems = new ArrayList<>();
-        checkKey(key, problems);
-        values.put(declaration.key(), key);
+        if (!declaration.personal()) { // otherwise this is the reference, and the key is among the changes
+            checkKey(key, problems);
+            values.put(declaration.key(), key);
+        }
         for (FormField field : declaration.fields()) {
-            if (!field.key().equals(declaration.key()) && (active.isEmpty() || changes.containsKey(field.key()))) {
-                set(field, changes.get(field.key()), values, personal, problems);
+            if ((field.personal() || !field.key().equals(declaration.key()))
+                    && (active.isEmpty() || changes.containsKey(field.key()))) {
+                Optional<Object> kept = active.filter(any -> change == Change.LOAD && field.personal())
+                        .flatMap(entry -> entry.read(field.key()));
+                set(field, changes.get(field.key()), kept, values, personal, problems);
             }
         }
         changes.keySet().stream()
@@ -127,8 +132,17 @@ record EntryFactory(
         return problems;
     }
 
+    /** @throws InvalidInput if no entry can have this key */
+    void requireKey(String key) {
+        List<Problem> problems = new ArrayList<>();
+        checkKey(key, problems);
+        if (!problems.isEmpty()) {
+            throw new InvalidInput(problems);
+        }
+    }
+
     /** A key must already be in the form that its field's check would give it, so that one thing has one slot. */
-    void checkKey(String key, List<Problem> problems) {
+    private void checkKey(String key, List<Problem> problems) {
         int before = problems.size();
         Object stored = validate(declaration.field(declaration.key()).orElseThrow(), key, problems);
         if (problems.size() == before
@@ -140,9 +154,11 @@ record EntryFactory(
         }
     }
 
+    /** @param kept a personal value whose ciphertext, and so its subject, stays if the given one is the same */
     private void set(
             FormField field,
             Object given,
+            Optional<Object> kept,
             Map<String, Object> values,
             Map<String, PersonalValue.Encrypted> personal,
             List<Problem> problems) {
@@ -156,8 +172,18 @@ record EntryFactory(
             personal.remove(field.key());
         } else if (given instanceof PersonalValue secret) {
             PersonalValue typed = new PersonalValue(value, secret.subjects(), secret.modelTexts());
-            personal.put(
-                    field.key(), PersonalValue.Store.current().orElseThrow().encrypt(typed));
+            String json = CaseValueCodec.write(value);
+            if (declaration.personal() && json.getBytes(StandardCharsets.UTF_8).length > PersonalValue.PADDED_BYTES) {
+                problems.add(new Problem(field.key(), "register.personal-too-long", Map.of()));
+            } else if (json.length() > FormInputValidator.MAX_LIST_LENGTH) {
+                problems.add(new Problem(field.key(), "register.too-large", Map.of()));
+            } else if (kept.map(CaseValueCodec::write).filter(json::equals).isEmpty()) {
+                personal.put(
+                        field.key(),
+                        source.isEmpty()
+                                ? new PersonalValue.Encrypted(new byte[0], "")
+                                : PersonalValue.Store.current().orElseThrow().encrypt(typed));
+            }
         } else {
             values.put(field.key(), CaseValues.normalize(value));
         }

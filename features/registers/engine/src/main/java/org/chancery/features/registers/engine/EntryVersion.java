@@ -19,6 +19,7 @@ import org.chancery.ledger.Sha256;
 /**
  * A stored version of an entry. {@code docs/reference/extracts.md} specifies its document, key hash and map value.
  *
+ * @param key in a personal register, its {@linkplain EntryKeys#reference reference}
  * @param values the fields that are not personal and not empty, including the key
  * @param salt hides the document of a closed register behind its hash; empty in an open one
  * @param source the case number or the id of the load
@@ -72,6 +73,11 @@ record EntryVersion(
         } catch (EngineException.NotPermitted erased) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether both have the same public values and ciphertexts. */
+    boolean hasValuesOf(EntryVersion other) {
+        return values.equals(other.values) && ciphertexts().equals(other.ciphertexts());
     }
 
     String mapValue() {

@@ -91,12 +91,18 @@ final class RegisterDeployer {
                 .or(() -> deployed.find(register).filter(any -> !removed().contains(register)));
     }
 
+    boolean isPersonal(String register) {
+        return find(register).filter(found -> found.declaration().personal()).isPresent();
+    }
+
     private void checkLookup(String file, FormField field, FormField.Lookup lookup) {
         BiConsumer<String, String> report = (code, name) ->
                 findings.add(new Finding(file, field.key(), code, Map.of("register", lookup.source(), "name", name)));
         Optional<Declared> register = find(lookup.source());
         if (register.isEmpty()) {
             report.accept("entry-task.unknown-register", "");
+        } else if (register.get().declaration().personal()) {
+            report.accept("entry-task.personal-lookup", "");
         } else if (pack.processes().stream().noneMatch(register.get()::allowsLookup)) {
             report.accept("entry-task.no-right", String.join(", ", pack.processes()));
         } else {
@@ -125,6 +131,10 @@ final class RegisterDeployer {
         Optional<Declared> register = find(step.register());
         if (register.isEmpty()) {
             report.accept("entry-task.unknown-register", "");
+            return;
+        }
+        if (!register.get().supports(step)) {
+            report.accept("entry-task.personal-register", "");
             return;
         }
         RegisterDeclaration declaration = register.get().declaration();
@@ -169,8 +179,10 @@ final class RegisterDeployer {
             return;
         }
         int earlierFindings = findings.size();
-        if (!before.key().equals(after.key()) || before.open() != after.open()) {
-            report(name, "migration.fixed", before.open() == after.open() ? "key" : "visibility");
+        if (!before.key().equals(after.key()) || before.visibility() != after.visibility()) {
+            report(name, "migration.fixed", before.visibility() == after.visibility() ? "key" : "visibility");
+        } else if (before.personal() && !keyCheck(before).equals(keyCheck(after))) {
+            report(name, "migration.fixed", "key"); // the check's standard form decides the references
         }
         before.fields().stream()
                 .filter(field -> !isKept(field, after.fields()))
@@ -181,6 +193,10 @@ final class RegisterDeployer {
         if (findings.size() == earlierFindings && (stricter || !before.indexes().equals(after.indexes()))) {
             recheckEntries(after);
         }
+    }
+
+    private static Optional<String> keyCheck(RegisterDeclaration declaration) {
+        return declaration.field(declaration.key()).flatMap(FormField::check);
     }
 
     private static boolean isKept(FormField field, List<FormField> after) {

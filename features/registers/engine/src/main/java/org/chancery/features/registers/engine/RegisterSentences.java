@@ -124,8 +124,9 @@ final class RegisterSentences {
 
     private static Optional<Entry> find(Line line, EngineServices services, Optional<LocalDate> day) {
         Actor custodian = ScenarioActors.named(declaration(line, services).custodian());
-        return services.service(RegisterService.class)
-                .find(custodian, line.argument(0), line.argument(1), day, Optional.empty());
+        RegisterService registers = services.service(RegisterService.class);
+        String key = registers.locate(custodian, line.argument(0), line.argument(1));
+        return registers.find(custodian, line.argument(0), key, day, Optional.empty());
     }
 
     private static RegisterDeclaration declaration(Line line, EngineServices services) {

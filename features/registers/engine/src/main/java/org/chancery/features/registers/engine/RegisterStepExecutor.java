@@ -5,23 +5,25 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.cases.ServiceTaskContext;
+import org.chancery.engine.documents.PersonalValueSession;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService.Change;
+import org.chancery.ledger.SubjectKeyStore;
 
 /** Runs one {@link RegisterTask} in its case's transaction, and records exactly one event for it. */
 final class RegisterStepExecutor {
@@ -39,18 +41,23 @@ final class RegisterStepExecutor {
     RegisterStepExecutor(RegisterTask task, ServiceTaskContext context) {
         this.task = task;
         this.context = context;
-        key = CaseValues.toText(context.read(task.key())).strip();
+        String entered =
+                CaseValues.toText(context.readPersonal(task.key()).value()).strip();
         entries = new EntryRepository(context.connection(), task.register());
         if (task.locks()) {
             if (!context.shard().isMain()) {
                 throw rejection("register.other-shard");
             }
-            entries.lock(key); // first, because a deployment may change the declaration
+            entries.lock(entered); // first, because a deployment may change the declaration
         }
         declaration = read(main -> new DeclarationRepository(main).find(task.register()))
-                .filter(declared -> declared.allows(context.processKey(), task))
+                .filter(declared -> declared.allows(context.processKey(), task) && declared.supports(task))
                 .orElseThrow(() -> rejection("register.no-right"))
                 .declaration();
+        key = declaration.personal()
+                ? read(main -> new EntryKeys(declaration, mainKeys(), new EntryRepository(main, task.register()))
+                        .locate(entered, context.config().checks()))
+                : CaseValues.toText(context.read(task.key())).strip(); // refuses a personal key
         factory = new EntryFactory(declaration, context.config(), context.caseNumber());
         latest = read(main -> new EntryRepository(main, task.register()).findLatest(key));
     }
@@ -61,7 +68,15 @@ final class RegisterStepExecutor {
                 : context.shard().replicas().main().read(query);
     }
 
+    private SubjectKeyStore mainKeys() {
+        return ShardScopedSubjectKeyStore.main(context.keys());
+    }
+
     void execute() {
+        if (declaration.personal()) {
+            findPersonal();
+            return;
+        }
         try {
             switch (task.operation()) {
                 case FIND -> find();
@@ -101,15 +116,31 @@ final class RegisterStepExecutor {
                                 () -> context.setVariable(variable, null)));
     }
 
+    /** Leaves the same traces with and without an entry: one event, and padded values of the key's own subjects. */
+    private void findPersonal() {
+        LocalDate day = readDay().orElseGet(factory::today);
+        Map<String, PersonalValue.Encrypted> stored = read(main ->
+                        new EntryRepository(main, task.register()).find(key, day, Optional.empty()))
+                .filter(found -> !found.closed())
+                .map(EntryVersion::personal)
+                .orElse(Map.of());
+        Set<String> subjects = context.readPersonal(task.key()).subjects();
+        record(context.transitions().newTransition("entry-read").with("register", task.register()));
+        new TreeMap<>(task.personalValues()).forEach((variable, field) -> {
+            Object value = Optional.ofNullable(stored.get(field))
+                    .map(encrypted -> PersonalValueSession.open(mainKeys(), encrypted)
+                            .orElseThrow(() -> new EngineException.NotCurrent(null))) // an erased entry is not found
+                    .map(PersonalValue::value)
+                    .orElse(null);
+            context.setPersonalVariable(variable, new PersonalValue(value, subjects, Set.of()));
+        });
+    }
+
     private void hold() {
         if (isHeldByAnotherCase()) {
             throw refuse("held", rejection("register.held"));
         }
-        List<InvalidInput.Problem> problems = new ArrayList<>();
-        factory.checkKey(key, problems);
-        if (!problems.isEmpty()) {
-            throw new InvalidInput(problems);
-        }
+        factory.requireKey(key);
         if (entries.findHolder(key).isEmpty()) {
             entries.hold(key, context.caseNumber());
         }

@@ -17,6 +17,8 @@ import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.scenario.ScenarioExtension;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
+import org.chancery.engine.template.TemplateTask;
+import org.chancery.features.registers.EntryErasureService;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterLoadService;
@@ -50,7 +52,9 @@ public final class RegistersModule
         c.services().register(RegisterService.class, new DefaultRegisterService(c, map));
         c.services().register(RegisterLoadService.class, loads);
         c.services().register(IssuedDocumentService.class, new DefaultIssuedDocumentService(c));
-        c.leaderTasks().addAll(List.of(loads::resume, map::recordRoots));
+        DefaultEntryErasureService erasures = new DefaultEntryErasureService(c);
+        c.services().register(EntryErasureService.class, erasures);
+        c.leaderTasks().addAll(List.of(loads::resume, map::recordRoots, () -> erasures.resume(c.ledger())));
         c.stopActions().addAll(List.of(loads::close, map::close));
     }
 
@@ -62,6 +66,13 @@ public final class RegistersModule
     @Override
     public List<Finding> check(Connection connection, Pack pack) {
         return new RegisterDeployer(connection, pack).check();
+    }
+
+    @Override
+    public boolean allowsPersonalInput(Connection connection, Pack pack, TemplateTask task, String input) {
+        return task instanceof RegisterTask step
+                && input.equals(step.key())
+                && new RegisterDeployer(connection, pack).isPersonal(step.register());
     }
 
     @Override

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.form.FormField;
+import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.value.CaseValueCodec;
 import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.features.registers.RegisterLoadService.Problem;
@@ -22,23 +24,54 @@ import org.chancery.features.registers.RegisterService.Change;
  * @param staysEmpty whether the register has no entries and gets none from this planner, which saves a query per row
  * @param hasHolds whether any entry is held; if not, that saves another
  */
-record RowPlanner(EntryFactory factory, EntryRepository entries, boolean update, boolean staysEmpty, boolean hasHolds) {
+record RowPlanner(
+        EntryFactory factory,
+        EntryRepository entries,
+        EntryKeys keys,
+        boolean update,
+        boolean staysEmpty,
+        boolean hasHolds) {
+
+    private static final Report UNCHANGED = new Report(0, 0, 1, 0, List.of());
 
     /** @param next the version to write; empty if the row is invalid or changes nothing */
     record Plan(Report report, Optional<EntryVersion> latest, Optional<EntryVersion> next) {}
 
+    Plan planStaged(Row staged) {
+        return keys.decrypt(staged)
+                .map(this::plan)
+                .orElseGet(() -> new Plan(
+                        Report.of(new Problem(staged.line(), "", "load.unreadable", Map.of())),
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
     Plan plan(Row row) {
         String keyField = factory.declaration().key();
-        String key = row.cells().getOrDefault(keyField, "");
+        String entered = row.cells().getOrDefault(keyField, "");
+        boolean personal = factory.declaration().personal();
+        String key = personal ? keys.reference(entered) : entered;
         Optional<EntryVersion> latest = staysEmpty ? Optional.empty() : entries.findLatest(key);
         Optional<EntryVersion> active = latest.filter(entry -> !entry.closed());
         try {
             Optional<LocalDate> validFrom = Optional.ofNullable(row.cells().get(RegisterLoadService.VALID_FROM))
                     .filter(text -> !text.isEmpty())
                     .map(text -> RegisterStepExecutor.parseDay(RegisterLoadService.VALID_FROM, text));
-            EntryVersion next = factory.next(key, latest, Change.LOAD, toValues(row), validFrom);
-            if (active.filter(entry -> entry.values().equals(next.values())).isPresent()) {
-                return new Plan(new Report(0, 0, 1, 0, List.of()), latest, Optional.empty());
+            if (personal) {
+                factory.requireKey(entered);
+            }
+            boolean closes = personal && closes(row);
+            if (closes && latest.isEmpty()) {
+                throw new InvalidInput(keyField, "load.absent", Map.of());
+            }
+            if (closes && active.isEmpty()) {
+                return new Plan(UNCHANGED, latest, Optional.empty());
+            }
+            EntryVersion next = closes
+                    ? factory.next(key, latest, Change.CLOSE, Map.of(), validFrom)
+                    : factory.next(key, latest, Change.LOAD, toValues(row, entered), validFrom);
+            if (!closes && active.filter(next::hasValuesOf).isPresent()) {
+                return new Plan(UNCHANGED, latest, Optional.empty());
             }
             if (active.isPresent() && !update) {
                 throw new InvalidInput(keyField, "load.exists", Map.of());
@@ -56,17 +89,25 @@ record RowPlanner(EntryFactory factory, EntryRepository entries, boolean update,
         }
     }
 
-    private Map<String, Object> toValues(Row row) {
+    private static boolean closes(Row row) {
+        String text = row.cells().getOrDefault(RegisterLoadService.CLOSED, "");
+        if (!text.matches("(?i)true|false|")) {
+            throw new InvalidInput(RegisterLoadService.CLOSED, "field.boolean", Map.of());
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    private Map<String, Object> toValues(Row row, String key) {
         Map<String, Object> values = new HashMap<>();
         row.cells().forEach((column, text) -> {
-            if (!column.equals(RegisterLoadService.VALID_FROM)) {
+            if (!RegisterLoadService.isBuiltIn(factory.declaration(), column)) {
                 FormField field = factory.declaration()
                         .field(column)
                         .orElseThrow(() -> new InvalidInput("", "load.column", Map.of()));
-                if (field.personal()) {
-                    throw new InvalidInput(column, "load.personal", Map.of());
-                }
-                values.put(column, text.isEmpty() ? null : toValue(field, text));
+                Object value = text.isEmpty() ? null : toValue(field, text);
+                values.put(
+                        column,
+                        field.personal() ? new PersonalValue(value, Set.of(keys.subject(key)), Set.of()) : value);
             }
         });
         return values;
