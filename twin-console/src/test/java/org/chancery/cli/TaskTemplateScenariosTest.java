@@ -100,6 +100,31 @@ class TaskTemplateScenariosTest {
     }
 
     @Test
+    void scenarioContinuesWithTheOpenedCase() {
+        ModelFiles files = with("openCase; service=review; startFields=about=caseNumber");
+        String process = files.texts().get("dog.bpmn").replace("</bpmn:process>", """
+                </bpmn:process><process xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' id='review' isExecutable='true'>
+                <extensionElements><camunda:properties><camunda:property name='exOfficio' value='true'/>
+                <camunda:property name='openedBy' value='dog'/><camunda:property name='messageFields' value='about'/>
+                </camunda:properties></extensionElements><startEvent id='a'/><endEvent id='b'/>
+                <sequenceFlow id='h' sourceRef='a' targetRef='b'/></process>""");
+        ModelFiles opening = files.with(Map.of("dog.bpmn", process));
+
+        assertThat(play(WORKBENCH, opening, """
+                continue with the opened case
+                fact about starts with DOG-
+                the case has ended
+                back to case 1
+                open: examine
+                """)).isEmpty();
+        assertThat(play(
+                        WORKBENCH,
+                        opening,
+                        "continue with the opened case\nback to case 1\ncontinue with the opened case"))
+                .hasValueSatisfying(failure -> assertThat(failure.toString()).contains("scenario.none-opened"));
+    }
+
+    @Test
     void calledProcessFollowsItsCallersClock() {
         ModelFiles files = with("startLegalClock; restart=true; promised=1; statutory=2; extensionDays=10");
         String process = files.texts()

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Status;
@@ -20,7 +22,6 @@ import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
@@ -145,14 +146,47 @@ public final class CaseStarter {
             FormSchema form,
             Map<String, Object> values,
             IdempotencyKey requestKey) {
+        String routingCode = models.files().process(definition.getId()).routingCodeOf(values);
+        return shard.submit(
+                transactions,
+                routingCode,
+                prepare(actor, definition, form, values, requestKey, (connection, number) -> {}));
+    }
+
+    /**
+     * Prepares a case that another case opens, and returns the work for its transaction, which yields the case number.
+     *
+     * @param applicant owns the case, but is not recorded as the actor
+     * @param values already validated
+     * @param request unique, and not public
+     * @param beforeStart receives the case number before the first step runs
+     */
+    public Function<Connection, String> prepareOpening(
+            Actor applicant,
+            ProcessDefinition definition,
+            FormSchema form,
+            Map<String, Object> values,
+            String request,
+            BiConsumer<Connection, String> beforeStart) {
+        return prepare(applicant, definition, form, values, IdempotencyKey.ofOpening(request), beforeStart);
+    }
+
+    /** Creates the subject keys, which needs its own quorum round, and returns the work for the transaction. */
+    private Function<Connection, String> prepare(
+            Actor actor,
+            ProcessDefinition definition,
+            FormSchema form,
+            Map<String, Object> values,
+            IdempotencyKey requestKey,
+            BiConsumer<Connection, String> beforeStart) {
         caseKeys.requireNotErased(actor.personId());
-        CaseSubjectIds persons = new CaseSubjectIds(actor.personId(), requestKey.hash());
+        CaseSubjectIds persons = CaseSubjectIds.of(newEntity(actor, definition, "", "", requestKey.hash(), ""));
         SubmittedPersonalData personal = SubmittedPersonalData.ofStartForm(form, values, persons);
         Map<String, byte[]> subjectKeys = caseKeys.getOrCreate(personal.personsIncluding(forms(definition)));
         TreeMap<String, byte[]> usedKeys = new TreeMap<>(subjectKeys);
         usedKeys.keySet().retainAll(personal.persons());
-        ProcessMetadata process = models.files().process(definition.getId());
-        return shard.submit(transactions, process.routingCodeOf(values), connection -> {
+        String jurisdiction = models.files().process(definition.getId()).jurisdictionOf(values);
+        return connection -> {
             requireNoConfirmedErasure(connection, actor.personId());
             CaseRepository cases = new CaseRepository(connection);
             String number = numbers.next(
@@ -165,7 +199,8 @@ public final class CaseStarter {
                     number,
                     requestKey.hash(),
                     requestKey.contentHash(usedKeys)));
-            cases.updateJurisdiction(number, process.jurisdictionOf(values));
+            cases.updateJurisdiction(number, jurisdiction);
+            beforeStart.accept(connection, number);
             Map<String, Object> variables = new HashMap<>();
             variables.put("applicant", actor.personId());
             variables.put("caseNumber", number);
@@ -187,7 +222,7 @@ public final class CaseStarter {
                 throw new NotPermitted(VERSION_REPLACED, Map.of());
             }
             return number;
-        });
+        };
     }
 
     /**

@@ -43,6 +43,11 @@ public final class IdempotencyKey {
         }
     }
 
+    /** Returns the key of a case that another case opens. It has no line feed, so it cannot equal an applicant's key. */
+    static IdempotencyKey ofOpening(String request) {
+        return new IdempotencyKey(request.getBytes(StandardCharsets.UTF_8), new byte[0]);
+    }
+
     /** Returns the hexadecimal SHA-256 of the applicant and the caller's key. */
     String hash() {
         return hex(Sha256.of(secret));

@@ -88,11 +88,16 @@ public final class ServiceTaskContext implements ServiceTaskHandler.Context {
         return value;
     }
 
+    /** Reads any variable or field. The result is a {@link PersonalValue} if it is personal. */
+    public Object readProtected(String name) {
+        ExpressionScope scope = new ExpressionScope(execution);
+        return scope.protect(scope.read(name), "");
+    }
+
     /** Reads any variable or field. A value that belongs to nobody yet is assigned to the applicant. */
     public PersonalValue readPersonal(String name) {
-        ExpressionScope scope = new ExpressionScope(execution);
-        Object value = scope.read(name);
-        if (scope.protect(value, "") instanceof PersonalValue personal) {
+        Object value = readProtected(name);
+        if (value instanceof PersonalValue personal) {
             return personal;
         }
         CaseEntity caseEntity =

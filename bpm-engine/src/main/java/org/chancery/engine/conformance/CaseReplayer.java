@@ -27,7 +27,6 @@ final class CaseReplayer {
             "job-failed",
             "retries",
             "message-sent",
-            "message-received",
             "message-delivered",
             "message-returned");
 
@@ -47,6 +46,7 @@ final class CaseReplayer {
     private final SlaConformanceChecker slaClock;
     private RecordCheckState recordState = new RecordCheckState();
     private VariableChecker variables;
+    private long firstLeaf = -1;
     private Optional<RecordStep> last = Optional.empty();
     private Optional<ModuleChecker.Task> startedTask = Optional.empty();
     /**
@@ -163,6 +163,7 @@ final class CaseReplayer {
                         .filter(activity -> activity.node.is(Kind.USER))
                         .ifPresent(activity -> assignments.trackAssignee(step, activity));
             case "stood-in" -> assignments.separation.recordSubstitution(step);
+            case "message-received" -> checkOpening(step);
             case "variable" -> applyVariables(step);
             case "decision" ->
                 scopeOf(step)
@@ -184,6 +185,21 @@ final class CaseReplayer {
                     findings.addUnchecked(step, step.element(), "element-kind", Set.of(step.type()));
                 }
             }
+        }
+    }
+
+    /** If another case has opened this one, checks that the model allows it, and takes the applicant from the event. */
+    private void checkOpening(RecordStep step) {
+        if (!step.members().containsKey("opens")) {
+            return;
+        }
+        Optional<ProcessModel> allowed = state.root()
+                .map(root -> root.model)
+                .filter(model -> step.leaf() == firstLeaf && model.openedBy().contains(step.text("opener")));
+        if (allowed.isEmpty()) {
+            findings.addDeviation(step, "", "opened-without-right", Map.of("opener", step.text("opener")));
+        } else if (!allowed.get().exOfficio()) {
+            state.applicant = step.text("for");
         }
     }
 
@@ -268,6 +284,7 @@ final class CaseReplayer {
                     "model-superseded",
                     Map.of("process", ref.key(), "version", String.valueOf(ref.version())));
         }
+        firstLeaf = step.leaf();
         state.readZone(step);
         state.applicant = model.get().exOfficio()
                 ? ""

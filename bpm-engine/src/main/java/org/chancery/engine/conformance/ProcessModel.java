@@ -17,6 +17,7 @@ import java.util.Set;
  *
  * @param publicFacts names of the facts disclosed in records; others are withheld
  * @param retention how long a case's personal data must be retained after it ends, if the model specifies it
+ * @param openedBy the keys of the services whose cases may open this one
  * @param exOfficio whether the office opens its cases itself, so the initiator is not an applicant
  */
 public record ProcessModel(
@@ -24,6 +25,7 @@ public record ProcessModel(
         Map<String, ProcessNode> nodes,
         Set<String> publicFacts,
         Optional<Duration> retention,
+        Set<String> openedBy,
         boolean exOfficio,
         VariableSources sources) {
 
@@ -155,8 +157,10 @@ public record ProcessModel(
             Map<String, ProcessNode> nodes,
             Set<String> publicFacts,
             Optional<Duration> retention,
+            Set<String> openedBy,
             boolean exOfficio,
             VariableSources sources) {
-        return new ProcessModel(process, new HashMap<>(nodes), Set.copyOf(publicFacts), retention, exOfficio, sources);
+        return new ProcessModel(
+                process, new HashMap<>(nodes), Set.copyOf(publicFacts), retention, openedBy, exOfficio, sources);
     }
 }

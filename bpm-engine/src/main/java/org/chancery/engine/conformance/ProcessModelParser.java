@@ -80,14 +80,18 @@ public final class ProcessModelParser {
         return processes;
     }
 
+    private static Set<String> names(DomElement process, String property) {
+        return property(process, property)
+                .flatMap(value -> Stream.of(value.split("[,\\s]+")))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
     private ProcessModel parseProcess(DomElement process) {
         collectFlows(process);
         collectAssociations(process, boundaryHosts(process));
         collectElements(process);
-        Set<String> facts = property(process, "publicFacts")
-                .flatMap(value -> Stream.of(value.split("[,\\s]+")))
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.toSet());
+        Set<String> facts = names(process, "publicFacts");
         Optional<Duration> retention = property(process, "retentionDays")
                 .filter(days -> days.matches("[0-9]{1,6}")) // deployment rejects any other value
                 .map(days -> Duration.ofDays(Long.parseLong(days)))
@@ -101,6 +105,7 @@ public final class ProcessModelParser {
                 nodes,
                 facts,
                 retention,
+                names(process, "openedBy"),
                 exOfficio,
                 VariableSources.parse(process, nodes.values()));
     }

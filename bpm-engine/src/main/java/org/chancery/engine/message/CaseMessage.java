@@ -27,8 +27,10 @@ import org.chancery.ledger.Leaf;
  * @param position the index of its transition in that leaf
  * @param recipient the recipient's case number, as given by the sender
  * @param fields the values by name
+ * @param opens whether it has no recipient, and opens a case of the service in {@code name}
  */
-record CaseMessage(String id, String name, Leaf leaf, int position, String recipient, Map<String, Object> fields) {
+record CaseMessage(
+        String id, String name, Leaf leaf, int position, String recipient, Map<String, Object> fields, boolean opens) {
 
     /** The field that holds the sending case's number, for replies. Present in every message. */
     static final String SENDER = MessageDeclarations.SENDER;
@@ -41,6 +43,10 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
 
     private static final String SENT = "message-sent";
     private static final String FACT = "facts.";
+    private static final String OPENS = "opens";
+
+    /** In the events of a message that has opened a case, the private number of the case at the other end. */
+    static final String OTHER_CASE = FACT + "other-case";
 
     /** Cannot collide with a variable name. */
     private static final String RECIPIENT = "message-recipient";
@@ -58,20 +64,26 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
         return sent.withPrivateValue(FACT + SENDER, envelope.sender()).withPrivateValue(FACT + RECIPIENT, recipient);
     }
 
+    static BusinessTransition openingTransition(
+            CaseEventRecorder sender, MailboxRepository.Envelope envelope, String service, Map<String, Object> fields) {
+        return sentTransition(sender, envelope, service, "", fields)
+                .with(OPENS, true)
+                .with("shard", envelope.shard());
+    }
+
     /**
      * @throws EngineException.Failed if no record of the case contains the message; an outbox row alone is not trusted
      */
     static CaseMessage read(ShardReplica from, MailboxRepository.Envelope envelope) {
         return from.read(rows -> new CaseLeafRepository(rows).findByCase(envelope.sender())).reversed().stream()
                 .map(from.ledger()::leaf)
-                .flatMap(leaf -> findIn(from, leaf, envelope.id()).stream())
-                .filter(message ->
-                        ShardIdScheme.shardOfCase(message.recipient()).equals(envelope.shard()))
+                .flatMap(leaf -> findIn(from, leaf, envelope).stream())
                 .findFirst()
                 .orElseThrow(() -> new EngineException.Failed("no record contains the message " + envelope.id(), null));
     }
 
-    private static Optional<CaseMessage> findIn(ShardReplica from, Leaf leaf, String id) {
+    private static Optional<CaseMessage> findIn(ShardReplica from, Leaf leaf, MailboxRepository.Envelope envelope) {
+        String id = envelope.id();
         ParsedRecord record = from.parse(leaf);
         List<ParsedTransition> recorded = record.transitions();
         return IntStream.range(0, recorded.size())
@@ -84,8 +96,21 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
                     withheld.forEachEntry(
                             (path, value) -> fields.put(path.substring(FACT.length()), CaseValueCodec.decode(value)));
                     String recipient = String.valueOf(fields.remove(RECIPIENT));
-                    return new CaseMessage(id, recorded.get(position).text("name"), leaf, position, recipient, fields);
-                });
+                    ParsedTransition sent = recorded.get(position);
+                    return new CaseMessage(
+                            id,
+                            sent.text("name"),
+                            leaf,
+                            position,
+                            recipient,
+                            fields,
+                            sent.members().has(OPENS));
+                })
+                .filter(message -> envelope.shard()
+                        .equals(
+                                message.opens
+                                        ? recorded.get(message.position).text("shard")
+                                        : ShardIdScheme.shardOfCase(message.recipient)));
     }
 
     /**
@@ -107,6 +132,6 @@ record CaseMessage(String id, String name, Leaf leaf, int position, String recip
 
     /** Adds this message's id and name to a transition. */
     BusinessTransition annotate(BusinessTransition transition) {
-        return transition.with("message", id).with("name", name);
+        return transition.with("message", id).with("name", name).with(OPENS, opens ? true : null);
     }
 }

@@ -26,7 +26,7 @@ import org.operaton.bpm.engine.runtime.Incident;
 /** Delivers a message to a case in this shard once the case is waiting for it. */
 final class CaseMessageCorrelator {
 
-    private static final String INCIDENT = "failedMessage";
+    static final String INCIDENT = "failedMessage";
 
     private final TransactionRunner transactions;
     private final RuntimeService runtime;

@@ -12,6 +12,7 @@ import org.chancery.engine.gate.RedactedException;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.JurisdictionMap;
@@ -33,6 +34,7 @@ public final class CrossShardMessageRelay implements Runnable {
     private final ShardContext shard;
     private final TransactionRunner transactions;
     private final CaseMessageCorrelator correlator;
+    private final CaseOpener opener;
 
     /** Failures of the previous run, which are not logged again. */
     private Set<String> failedBefore = Set.of();
@@ -44,7 +46,9 @@ public final class CrossShardMessageRelay implements Runnable {
             TransactionRunner transactions,
             RuntimeService runtime,
             DeploymentResourceCache files,
+            CaseOpener opener,
             InstantSource clock) {
+        this.opener = opener;
         this.shard = shard;
         this.transactions = transactions;
         this.correlator = new CaseMessageCorrelator(transactions, runtime, files, clock);
@@ -71,7 +75,9 @@ public final class CrossShardMessageRelay implements Runnable {
         for (CaseMessage message : due) {
             List<String> queue = List.of(message.recipient(), message.name());
             attempt("the message " + message.id(), () -> {
-                if (blockedQueues.add(queue) && correlator.tryDeliver(from, message)) {
+                if (message.opens()) {
+                    opener.open(from, message);
+                } else if (blockedQueues.add(queue) && correlator.tryDeliver(from, message)) {
                     blockedQueues.remove(queue);
                 }
             });
@@ -89,6 +95,9 @@ public final class CrossShardMessageRelay implements Runnable {
         CaseMessage message = CaseMessage.read(shard.replica(), envelope);
         Leaf outcomeLeaf =
                 to.ledger().leaf(to.ledger().find(outcomeId).orElseThrow().index());
+        Optional<String> opened = message.opens()
+                ? to.read(rows -> new CaseLeafRepository(rows).findSingleCase(outcomeLeaf.index()))
+                : Optional.empty();
         transactions.run(connection -> {
             boolean first = new MailboxRepository(connection).dequeue(envelope.id());
             if (first) {
@@ -99,6 +108,7 @@ public final class CrossShardMessageRelay implements Runnable {
                 BusinessTransition transition = message.findRejection(to, outcomeLeaf)
                         .map(reason -> sender.newTransition("message-returned").with("reason", reason))
                         .orElseGet(() -> sender.newTransition("message-delivered"));
+                opened.ifPresent(number -> transition.withPrivateValue(CaseMessage.OTHER_CASE, number));
                 sender.add(to.cite(outcomeLeaf, message.annotate(transition)));
             }
             return first;

@@ -9,6 +9,8 @@
  *   <li>{@code message-delivered} or {@code message-returned} at the sender, which cites the second record and clears
  *       the outbox entry.
  * </ol>
- * No extra network calls are needed: each shard's leader reads the other shard from its local replica.
+ * A message from {@code ${openCase}} takes the same steps, but its second record starts the recipient.
+ *
+ * <p>No extra network calls are needed: each shard's leader reads the other shard from its local replica.
  */
 package org.chancery.engine.message;

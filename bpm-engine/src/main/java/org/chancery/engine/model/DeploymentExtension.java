@@ -26,7 +26,7 @@ public interface DeploymentExtension extends EngineModule {
     }
 
     /** Called in the transaction that deploys a pack without errors, in the main shard only. */
-    void onDeployed(Connection connection, Pack pack);
+    default void onDeployed(Connection connection, Pack pack) {}
 
     /** Loads a bundled service's demo file unless it has done so before. Called on the leader, after each start. */
     default void loadDemoData(EngineServices services, String file, String content) {}

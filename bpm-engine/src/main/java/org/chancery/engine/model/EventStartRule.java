@@ -33,6 +33,11 @@ final class EventStartRule implements ModelRule {
         if (start.scope().starts().stream().allMatch(any -> any.hasTrigger("conditional"))) {
             return Optional.of("model.start-conditional");
         }
+        if (BpmnDom.property(process, ProcessMetadata.OPENED_BY).isPresent()
+                && start.scope().starts().stream()
+                        .noneMatch(any -> any.definitions().isEmpty())) {
+            return Optional.of("model.start-opened");
+        }
         boolean applicantTask = BpmnDom.walk(process)
                 .flatMap(task -> BpmnDom.extension(task, "assignee").stream())
                 .anyMatch(assignee -> assignee.strip().equals(TaskAssignmentRule.APPLICANT));

@@ -41,6 +41,7 @@ import org.w3c.dom.Element;
  * @param mainShardOnly whether its cases stay in the main shard, whatever their jurisdiction
  * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
  * @param templates the template handlers by task id
+ * @param openedBy the keys of the services whose cases may open this one
  * @param exOfficio whether the office starts cases on its own initiative; see {@link #EX_OFFICIO}
  */
 public record ProcessMetadata(
@@ -61,6 +62,7 @@ public record ProcessMetadata(
         List<String> inboxColumns,
         MessageDeclarations messaging,
         Map<String, TemplateTask> templates,
+        Set<String> openedBy,
         boolean exOfficio) {
 
     /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
@@ -86,6 +88,9 @@ public record ProcessMetadata(
 
     /** Extension property of the process. Applies only without a start form, since such a case has no applicant. */
     static final String EX_OFFICIO = "exOfficio";
+
+    /** Extension property of the process, see {@link #openedBy}. */
+    static final String OPENED_BY = "openedBy";
 
     private static final int MAX_RETENTION_DAYS = 36_525;
 
@@ -182,6 +187,7 @@ public record ProcessMetadata(
                         .toList(),
                 MessageDeclarations.of(file, process),
                 templates,
+                PublicFacts.parseNames(BpmnDom.property(process, OPENED_BY).orElse("")),
                 start.isEmpty() && declaresExOfficio(process));
     }
 

@@ -68,6 +68,7 @@ import org.chancery.engine.membership.DefaultMembershipApprovalService;
 import org.chancery.engine.membership.MembershipApprovalService;
 import org.chancery.engine.membership.SchemaUpgrader;
 import org.chancery.engine.membership.StandaloneClusterNodeService;
+import org.chancery.engine.message.CaseOpener;
 import org.chancery.engine.message.CrossShardMessageRelay;
 import org.chancery.engine.message.SendMessageDelegate;
 import org.chancery.engine.model.DefaultModelService;
@@ -301,7 +302,12 @@ public final class EngineBootstrap {
                 new ReleaseMigrationTask(shard, ledger, transactions, config.clock()),
                 new StateHashRecorder(transactions, latestStateHash),
                 new CrossShardMessageRelay(
-                        shard, transactions, engine.getRuntimeService(), models.files(), config.clock()),
+                        shard,
+                        transactions,
+                        engine.getRuntimeService(),
+                        models.files(),
+                        new CaseOpener(shard, starter, input, config.clock()),
+                        config.clock()),
                 ledgers));
         config.recordKey().ifPresent(key -> leaderTasks.add(new NodeKeyRecorder(transactions, config.nodeId(), key)));
         CachePrefetcher prefetcher = new CachePrefetcher();
@@ -362,8 +368,7 @@ public final class EngineBootstrap {
 
     private boolean isListed(TransactionRunner transactions, String source, String key) {
         return (shard.isMain() ? transactions : shard.replicas().main().transactions())
-                .run(main -> EngineModules.implementing(LookupExtension.class).stream()
-                        .anyMatch(module -> module.contains(main, source, key)));
+                .run(main -> LookupExtension.isListed(main, source, key));
     }
 
     private void registerCasework(ModuleContext c, CaseAccessPolicy rights, CachePrefetcher prefetcher) {

@@ -266,6 +266,7 @@ public final class EngineNode implements Engine {
                 transactions,
                 components.models(),
                 ledger,
+                new EngineSubjectKeyStore(keys),
                 this::decryptPrivatePart,
                 gate.appliedLeaves()::watermark,
                 service(ShardCoordinator.class));

@@ -63,6 +63,19 @@ public final class ScenarioDriver {
         current = number - 1;
     }
 
+    /** Adds the first case that the current one has opened and that the scenario does not have yet, and selects it. */
+    void selectOpenedCase() {
+        jobs.runUntilIdle();
+        addCase(currentCase().trail().stream()
+                .filter(step -> step.transition().equals("message-delivered"))
+                .map(step -> step.details().get("facts") instanceof Map<?, ?> facts ? facts.get("other-case") : null)
+                .filter(number -> number != null
+                        && cases.stream().noneMatch(known -> known.number().equals(number)))
+                .map(Object::toString)
+                .findFirst()
+                .orElseThrow(() -> new ScenarioStepException("scenario.none-opened")));
+    }
+
     /** Makes a case that the last action started the current one. */
     public void addCase(String number) {
         cases.add(new ScenarioCase(environment, number));

@@ -110,6 +110,7 @@ public final class ScenarioInterpreter {
                         clock.pause(supervisor(line), caseNumber, line.enumArgument(1, SlaPolicy.PauseReason.class)));
             case RESUMES -> driver.changeLegalClock((clock, caseNumber) -> clock.resume(supervisor(line), caseNumber));
             case EXTENDS -> driver.changeLegalClock((clock, caseNumber) -> clock.extend(supervisor(line), caseNumber));
+            case OPENED -> driver.selectOpenedCase();
             case BACK -> driver.selectCase(number(line));
             case APPLICATION_REJECTED ->
                 assertRejected(

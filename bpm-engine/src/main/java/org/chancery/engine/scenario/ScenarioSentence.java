@@ -26,6 +26,7 @@ enum ScenarioSentence implements SentenceSyntax {
     PAUSES("<group> pauses the clock for <ground>", "<部门> 因 <事由> 暂停计时"),
     RESUMES("<group> resumes the clock", "<部门> 恢复计时"),
     EXTENDS("<group> extends the deadline", "<部门> 延长期限"),
+    OPENED("continue with the opened case", "转到新立的办件"),
     BACK("back to case <number>", "回到第 <数目> 件"),
 
     APPLICATION_REJECTED("filing is refused at <field> with <code> if", "如下申请在 <字段> 因 <代码> 被退回"),

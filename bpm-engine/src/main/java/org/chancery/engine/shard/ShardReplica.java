@@ -12,6 +12,7 @@ import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.SubjectKeyStore;
 
 /**
  * This node's replica of a shard, readable by other shards. It shows only quorum-committed state, but may lag.
@@ -25,6 +26,7 @@ public record ShardReplica(
         TransactionRunner transactions,
         DefaultModelService models,
         Ledger ledger,
+        SubjectKeyStore keys,
         Function<Leaf, Optional<PrivatePart>> privatePartReader,
         LongSupplier appliedWatermark,
         ShardCoordinator coordinator) {

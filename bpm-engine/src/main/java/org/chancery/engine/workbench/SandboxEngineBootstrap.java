@@ -20,9 +20,11 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
 final class SandboxEngineBootstrap implements SandboxServiceLayer {
 
     private final ShardContext shard;
+    private final SubjectKeyStore keys;
     private final EngineBootstrap bootstrap;
 
     SandboxEngineBootstrap(EngineConfig config, SubjectKeyStore keys) {
+        this.keys = keys;
         shard = ShardContext.standalone(config.clock());
         bootstrap = new EngineBootstrap(config, keys, shard);
     }
@@ -45,6 +47,7 @@ final class SandboxEngineBootstrap implements SandboxServiceLayer {
                         new TransactionRunner(engine),
                         components.models(),
                         ledger,
+                        keys,
                         decryptor,
                         () -> ledger.head().size(),
                         components.services().service(ShardCoordinator.class)));

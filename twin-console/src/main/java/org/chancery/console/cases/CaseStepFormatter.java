@@ -81,6 +81,12 @@ record CaseStepFormatter(
         if (InterventionFormatter.isIntervention(step)) {
             return formatWith(step, new InterventionFormatter(this).formatDetails(step));
         }
+        if (step.details().containsKey("opens")) {
+            Object service =
+                    step.details().getOrDefault("opener", step.details().get("name"));
+            return translate("trail.opens." + step.transition(), service, fact(step, "other-case"))
+                    .strip();
+        }
         return formatWith(
                 step,
                 switch (step.transition()) {

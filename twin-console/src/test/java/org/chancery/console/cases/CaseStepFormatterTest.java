@@ -56,6 +56,16 @@ class CaseStepFormatterTest {
     }
 
     @Test
+    void openingNamesTheOtherServiceAndCase() {
+        Map<String, Object> facts = Map.of("other-case", "X-1");
+        CaseService.Step delivered = step("message-delivered", Map.of("opens", true, "name", "review", "facts", facts));
+        CaseService.Step received = step("message-received", Map.of("opens", true, "name", "review", "opener", "dog"));
+
+        assertThat(formatter(Locale.ENGLISH).format(delivered)).isEqualTo("Opened a case of review X-1");
+        assertThat(formatter(Locale.ENGLISH).format(received)).isEqualTo("Opened by a case of dog");
+    }
+
+    @Test
     void deadlinesAreDays() {
         CaseService.Step step = step(
                 "deadlines",
