@@ -1,5 +1,8 @@
 package org.chancery.docs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.chancery.engine.conformance.KnownEventTypes;
 import org.chancery.testkit.GeneratedPage;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +25,14 @@ class ReferencePagesTest {
     @Test
     void eventTypePageIsCurrent() throws Exception {
         GeneratedPage.assertCurrent("docs/reference/event-types.md", NOTICE + EventTypePageGenerator.generate());
+    }
+
+    /** The page is generated only if it describes exactly the types that the code records. */
+    @Test
+    void witnessKnowsExactlyTheDocumentedEventTypes() throws Exception {
+        assertThat(KnownEventTypes.ALL)
+                .as("types in KnownEventTypes and in the modules' ConformanceExtension")
+                .containsExactlyInAnyOrderElementsOf(EventTypeScanner.scan());
     }
 
     @Test

@@ -12,6 +12,11 @@ public interface ConformanceExtension {
     /** Returns the module's transition types that belong to a case but do not move its tokens. */
     Set<String> nonFlowTransitions();
 
+    /** Returns the module's other transition types, which belong to no case. */
+    default Set<String> eventsWithoutCase() {
+        return Set.of();
+    }
+
     /** Creates the checker of the module's rules across cases, if it has any. Called once for each pass over a log. */
     default Optional<ModuleChecker> newChecker(ModuleChecker.Store store) {
         return Optional.empty();

@@ -15,6 +15,8 @@ import org.chancery.ledger.LedgerException;
 /** Reads a log's records in order and checks every case for conformance. Uses only public parts. Not thread-safe. */
 public final class LedgerConformance {
 
+    private static final int MAX_UNKNOWN_TYPES = 20;
+
     private final VerifiedModelCache models;
 
     private final TrackedCaseCache cases;
@@ -26,6 +28,7 @@ public final class LedgerConformance {
     private final ModuleCheckerRunner modules;
     private final InstantSource clock;
     private final List<CheckerFinding> unreadable = new ArrayList<>();
+    private final Set<String> unknownTypes = new LinkedHashSet<>();
     /** Ended cases with new records since the last call to {@link #ended}. */
     private final Set<String> ended = new LinkedHashSet<>();
 
@@ -152,6 +155,8 @@ public final class LedgerConformance {
                 deployments.recordDeployment(times.correct(step));
             } else if (ParsedEntry.isCaseStep(step)) {
                 affected.get(step.caseName()).apply(step);
+            } else if (!KnownEventTypes.ALL.contains(step.type())) {
+                reportUnknown(step).ifPresent(found::add);
             }
             Optional<CaseReplayer> replay = running.map(CaseReplayTracker::replay);
             boolean uncheckable = replay.filter(CaseReplayer::isUncheckable).isPresent();
@@ -160,9 +165,26 @@ public final class LedgerConformance {
                 modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty(), uncheckable);
             }
         }
-        found.addAll(modules.endRecord());
+        found.addAll(modules.endRecord(entry.leaf()));
         affected.values().forEach(tracker -> found.addAll(tracker.endEntry()));
         return found;
+    }
+
+    /** Reports an event outside a case, if it is the first of its type and the list is not full. */
+    private Optional<CheckerFinding> reportUnknown(RecordStep step) {
+        String name = step.type().matches("[\\w-]{1,40}") ? step.type() : "?";
+        if (unknownTypes.size() >= MAX_UNKNOWN_TYPES || !unknownTypes.add(name)) {
+            return Optional.empty();
+        }
+        unreadable.add(new CheckerFinding(
+                CheckerFinding.Kind.NOT_JUDGED,
+                "",
+                step.leaf(),
+                step.number(),
+                "",
+                "event-unknown",
+                Map.of("type", name)));
+        return Optional.of(unreadable.getLast());
     }
 
     /** Reports a record that does not disclose what happened, for each of its cases or without a case. */
@@ -205,7 +227,7 @@ public final class LedgerConformance {
         return results;
     }
 
-    /** Returns the findings for uncheckable records that belong to no single case. */
+    /** Returns the findings for uncheckable records and unknown events that belong to no single case. */
     public List<CheckerFinding> unreadable() {
         return List.copyOf(unreadable);
     }
@@ -219,7 +241,8 @@ public final class LedgerConformance {
         nodes.write(out);
         anchors.write(out);
         tenancies.write(out);
-        modules.write(out);
+        modules.save();
+        out.writeStrings(unknownTypes);
         out.writeStrings(ended);
         return out.writeStrings(models.missing()).toByteArray();
     }
@@ -234,7 +257,7 @@ public final class LedgerConformance {
         nodes.read(in);
         anchors.read(in);
         tenancies.read(in);
-        modules.read(in);
+        unknownTypes.addAll(in.readStrings());
         ended.addAll(in.readStrings());
         models.restoreMissing(in.readStrings());
     }

@@ -11,7 +11,7 @@ import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.ledger.LedgerException;
 
 /**
- * Runs the checkers of this witness's modules. Their findings depend on other cases, so it keeps them for when a single
+ * Runs the checkers of this witness's modules. Their findings depend on other cases, so it stores them for when a single
  * case is replayed.
  */
 final class ModuleCheckerRunner {
@@ -22,10 +22,16 @@ final class ModuleCheckerRunner {
                     .toList();
 
     private final List<ModuleChecker> checkers = new ArrayList<>();
-    private final Map<String, List<CheckerFinding>> byCase = new TreeMap<>();
+    private final Optional<CheckerStateStore> store;
     private final List<ModuleChecker.Event> events = new ArrayList<>();
 
+    /** The findings of {@link #lastLeaf} only. Earlier ones are in the store; without one, no case is replayed. */
+    private final Map<String, List<CheckerFinding>> byCase = new TreeMap<>();
+
+    private long lastLeaf = -1;
+
     ModuleCheckerRunner(Optional<CheckerStateStore> store) {
+        this.store = store;
         for (ConformanceExtension extension : EXTENSIONS) {
             extension
                     .newChecker(new PrefixedStore(extension.getClass().getName() + " ", store, new HashMap<>()))
@@ -54,42 +60,43 @@ final class ModuleCheckerRunner {
     }
 
     /** Checks the events that were added, and returns the findings that belong to no case. */
-    List<CheckerFinding> endRecord() {
+    List<CheckerFinding> endRecord(long leaf) {
         List<ModuleChecker.Event> record = List.copyOf(events);
         events.clear();
+        byCase.clear();
+        lastLeaf = leaf;
         List<CheckerFinding> withoutCase = new ArrayList<>();
-        for (ModuleChecker checker : checkers) {
-            for (CheckerFinding finding : check(checker, record)) {
-                (finding.caseName().isEmpty()
-                                ? withoutCase
-                                : byCase.computeIfAbsent(finding.caseName(), first -> new ArrayList<>()))
-                        .add(finding);
+        try {
+            for (ModuleChecker checker : record.isEmpty() ? List.<ModuleChecker>of() : checkers) {
+                for (CheckerFinding finding : checker.check(record)) {
+                    (finding.caseName().isEmpty()
+                                    ? withoutCase
+                                    : byCase.computeIfAbsent(finding.caseName(), first -> new ArrayList<>()))
+                            .add(finding);
+                }
             }
+            store.ifPresent(known -> byCase.forEach((name, found) -> known.put(
+                    key(name, leaf),
+                    new CheckerStateWriter().writeFindings(found).toByteArray())));
+        } catch (LedgerException unavailable) { // the record is half applied, so it cannot be retried
+            throw new CheckerStateStore.StateMismatchException(unavailable.getMessage());
         }
         return withoutCase;
     }
 
-    private static List<CheckerFinding> check(ModuleChecker checker, List<ModuleChecker.Event> record) {
-        try {
-            return record.isEmpty() ? List.of() : checker.check(record);
-        } catch (LedgerException unavailable) { // the record is half applied, so it cannot be retried
-            throw new CheckerStateStore.StateMismatchException(unavailable.getMessage());
-        }
-    }
-
     List<CheckerFinding> findings(String caseName, long leaf) {
-        return byCase.getOrDefault(caseName, List.of()).stream()
-                .filter(finding -> finding.leaf() == leaf)
-                .toList();
+        return leaf == lastLeaf
+                ? byCase.getOrDefault(caseName, List.of())
+                : store.flatMap(known -> known.get(key(caseName, leaf)))
+                        .map(stored -> new CheckerStateReader(stored).readFindings(caseName))
+                        .orElse(List.of());
     }
 
-    void write(CheckerStateWriter out) {
+    private static String key(String caseName, long leaf) {
+        return "module findings " + leaf + " " + caseName;
+    }
+
+    void save() {
         checkers.forEach(ModuleChecker::save);
-        out.writeStrings(byCase.keySet());
-        byCase.values().forEach(out::writeFindings);
-    }
-
-    void read(CheckerStateReader in) {
-        in.readStrings().forEach(name -> byCase.put(name, new ArrayList<>(in.readFindings(name))));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -378,6 +379,9 @@ class LyingLeaderTest {
         for (int leaf = 0; leaf < records.size(); leaf++) {
             findings.addAll(witness.check(leaf, bytes(leaf)));
             byte[] saved = witness.saveState();
+            assertThat(new String(saved, StandardCharsets.UTF_8))
+                    .as("the state that stays in memory")
+                    .doesNotContain("register-stale");
             witness = new BpmnConformanceChecker(node::findModel);
             witness.init(store);
             witness.restoreState(saved);

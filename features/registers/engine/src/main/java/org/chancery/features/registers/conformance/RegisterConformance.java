@@ -18,6 +18,12 @@ public final class RegisterConformance implements ConformanceExtension {
     }
 
     @Override
+    public Set<String> eventsWithoutCase() {
+        return Set.of(
+                "register-declared", "load-proposed", "load-approved", "entries-loaded", "load-ended", "state-root");
+    }
+
+    @Override
     public Optional<ModuleChecker> newChecker(ModuleChecker.Store store) {
         return Optional.of(new RegisterChecker(store));
     }
