@@ -222,6 +222,8 @@ public interface BacktestService {
         MIGRATED,
         /** Simulating the case under its own version does not reproduce its records. */
         NOT_REPRODUCED,
+        /** The draft changes or removes a module's declaration, whose file name is given as the fact. */
+        DECLARATION_CHANGED,
         /** The case is still open and has no differences so far. */
         OPEN
     }

@@ -22,6 +22,7 @@ final class BacktestEvaluator {
     private final SimulationPlan active;
     private final SimulationPlan draft;
     private final CaseSimulator.Context context;
+    private final Optional<String> changedDeclaration;
     private final Map<String, Optional<SimulationPlan>> versions = new HashMap<>();
 
     BacktestEvaluator(String service, SimulationPlan active, SimulationPlan draft, CaseSimulator.Context context) {
@@ -29,6 +30,7 @@ final class BacktestEvaluator {
         this.active = active;
         this.draft = draft;
         this.context = context;
+        this.changedDeclaration = active.findChangedDeclaration(draft);
     }
 
     /** @param firstPass whether this is the first pass, in which the case is added to the step statistics */
@@ -70,7 +72,9 @@ final class BacktestEvaluator {
         SimulationResult after = CaseSimulator.simulate(context, recordedCase, original, draft);
         SimulationDiff diff = new SimulationDiff(
                 before, after, original.model().publicFacts(), recordedCase.process.start.at(), context.now());
-        Optional<Uncertainty> uncertainty = after.uncertainty;
+        Optional<Uncertainty> uncertainty = changedDeclaration
+                .map(file -> new Uncertainty(Reason.DECLARATION_CHANGED, "", file))
+                .or(() -> after.uncertainty);
         if (uncertainty.isEmpty() && diff.differences().isEmpty()) {
             uncertainty = after.findChangedHandlerInput(before)
                     .map(element -> new Uncertainty(Reason.UNKNOWN_HANDLER, element, ""))

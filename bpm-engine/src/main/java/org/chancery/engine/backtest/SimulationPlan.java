@@ -45,10 +45,12 @@ final class SimulationPlan {
     private final Map<String, Set<String>> upstream = new HashMap<>();
     private final Map<String, List<ProcessNode>> children;
     private final Map<String, List<ProcessNode>> boundaries;
+    private final ModelFiles files;
     private ProcessModel model;
 
     /** @throws NotPermitted if a file cannot be read, or none holds the process */
     SimulationPlan(String service, ModelFiles files) {
+        this.files = files;
         hash = files.hash();
         files.filterBySuffix(".form").forEach(this::parseForm);
         files.filterBySuffix(".dmn")
@@ -127,6 +129,15 @@ final class SimulationPlan {
 
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the name of a declaration that the draft changes or removes. No recorded task depends on a new one. */
+    Optional<String> findChangedDeclaration(SimulationPlan draft) {
+        return files.texts().keySet().stream()
+                .filter(ModelFiles::isDeclaration)
+                .filter(name ->
+                        !files.texts().get(name).equals(draft.files.texts().get(name)))
+                .findFirst();
     }
 
     ProcessModel model() {

@@ -249,10 +249,26 @@ class RegisterStepsTest {
                 .containsExactly(1, 1, 1);
     }
 
-    /** Backtests the latest case of the process {@code createOrFail}. */
+    @Test
+    void backtestCannotJudgeAChangedDeclaration() {
+        node.file("createOrFail", "M-3", "size", 1);
+        ModelFiles pack = ParcelPack.files("closed");
+        String file = pack.filterBySuffix(".register").keySet().iterator().next();
+        String declaration = pack.texts().get(file);
+
+        assertThat(undecidedWith(pack.with(Map.of(file, declaration.replace("closed", "open")))))
+                .isOne();
+        assertThat(undecidedWith(pack.with(Map.of("unused.register", declaration))))
+                .isZero();
+    }
+
     private static int undecided(String draft) {
+        return undecidedWith(ParcelPack.files("closed").with(Map.of("parcels.bpmn", draft)));
+    }
+
+    /** Backtests the latest case of the process {@code createOrFail}. */
+    private static int undecidedWith(ModelFiles files) {
         BacktestService backtests = node.engine.service(BacktestService.class);
-        ModelFiles files = ParcelPack.files("closed").with(Map.of("parcels.bpmn", draft));
         String run =
                 backtests.start(AUDITOR, new BacktestService.Request("createOrFail", files, Instant.EPOCH, 1, false));
         return Awaitility.await()
