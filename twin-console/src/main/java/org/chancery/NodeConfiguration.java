@@ -1,8 +1,5 @@
 package org.chancery;
 
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.processes.ShippedPacks;
-import org.chancery.engine.ModelFiles;
 import com.vaadin.flow.component.html.H2;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -24,6 +21,7 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardRegistry;
@@ -40,6 +38,8 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.proof.NodeSigningKey;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.processes.ServiceBundleProvider;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.HolidayCalendar;
 import org.chancery.rules.InvalidCalendarException;
 import org.chancery.rules.LegalClock;
@@ -167,7 +167,8 @@ class NodeConfiguration {
             HolidayCalendar calendar,
             ObjectProvider<NotificationChannel> channels,
             List<ServiceBundleProvider> features,
-            DocumentPolicy documents, Environment environment) {
+            DocumentPolicy documents,
+            Environment environment) {
         return config(properties, clock, calendar, features, DataDirectoryMode.of(environment))
                 .withDocumentPolicy(documents)
                 .withChannels(channels.orderedStream().toList());
@@ -202,7 +203,8 @@ class NodeConfiguration {
             ChanceryProperties properties,
             Clock clock,
             HolidayCalendar calendar,
-            List<ServiceBundleProvider> features, DataDirectoryMode mode) {
+            List<ServiceBundleProvider> features,
+            DataDirectoryMode mode) {
         LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.DEFAULT_CLOSING_TIME);
         if (legal.toLocalDate(clock.instant()).plusDays(CALENDAR_WARNING_DAYS).isAfter(calendar.lastDay())) {
             LOG.warn(
@@ -223,12 +225,7 @@ class NodeConfiguration {
         }
 
         return new EngineConfig(
-                        "engine-1",
-                        database(properties),
-                        clock,
-                        services,
-                        StandardFieldChecks.all(clock, legal),
-                        true)
+                        "engine-1", database(properties), clock, services, StandardFieldChecks.all(clock, legal), true)
                 .withDataDirectory(properties.data().resolve("engine"))
                 .withFilingsPerHour(properties.filingsPerHour())
                 .withDirectDeployment(properties.directDeployment());

@@ -19,12 +19,17 @@ public record ServiceBundle(
         Map<String, ServiceTaskHandler> handlers,
         Optional<BusinessCalendar> calendar,
         Map<String, String> scenarios,
- Map<String, String> demoData) {
+        Map<String, String> demoData) {
 
-/** Creates a bundle without demo data. */
-public ServiceBundle(String name, Map<String, byte[]> resources, Map<String, ServiceTaskHandler> handlers, Optional<BusinessCalendar> calendar, Map<String, String> scenarios) {
-this(name, resources, handlers, calendar, scenarios, Map.of());
-}
+    /** Creates a bundle without demo data. */
+    public ServiceBundle(
+            String name,
+            Map<String, byte[]> resources,
+            Map<String, ServiceTaskHandler> handlers,
+            Optional<BusinessCalendar> calendar,
+            Map<String, String> scenarios) {
+        this(name, resources, handlers, calendar, scenarios, Map.of());
+    }
 
     /** Creates a bundle without scenarios. */
     public ServiceBundle(
@@ -44,10 +49,10 @@ this(name, resources, handlers, calendar, scenarios, Map.of());
         resources = Map.copyOf(resources);
         handlers = Map.copyOf(handlers);
         scenarios = Map.copyOf(scenarios);
-demoData = Map.copyOf(demoData);
-}
+        demoData = Map.copyOf(demoData);
+    }
 
-public ServiceBundle withDemoData(Map<String, String> files) {
-return new ServiceBundle(name, resources, handlers, calendar, scenarios, files);
-}
+    public ServiceBundle withDemoData(Map<String, String> files) {
+        return new ServiceBundle(name, resources, handlers, calendar, scenarios, files);
+    }
 }

@@ -1,6 +1,5 @@
 package org.chancery.docs;
 
-import org.chancery.processes.ShippedPacks;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +25,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.WitnessStatus;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 import org.springframework.beans.BeanUtils;
 

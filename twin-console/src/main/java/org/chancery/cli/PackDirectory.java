@@ -36,9 +36,9 @@ record PackDirectory(Path root, String service, ModelFiles files, Map<String, Pa
         for (Path path : listFiles(root, terminal)) {
             String name = path.getFileName().toString();
             if (path.startsWith(root.resolve("demo"))) {
- continue; // for demonstration nodes only, and never part of a release
- }
- if (!ModelFiles.isSupported(name) || !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+                continue; // for demonstration nodes only, and never part of a release
+            }
+            if (!ModelFiles.isSupported(name) || !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
                 terminal.print("service.warning", path, terminal.message("workbench.import.skipped"));
             } else if (paths.putIfAbsent(name, path) != null) {
                 throw terminal.failure("service.same-name", paths.get(name), path);

@@ -1,6 +1,5 @@
 package org.chancery.cli;
 
-import org.chancery.processes.StandardFieldChecks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,6 +19,7 @@ import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.StarterServiceTemplate;
 import org.chancery.rules.HolidayCalendar;
 import org.chancery.rules.LegalClock;

@@ -1,6 +1,5 @@
 package org.chancery.processes;
 
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PackManifest;
@@ -81,7 +81,8 @@ public final class ShippedPacks {
         return service.withDemoData(PATHS.stream()
                 .filter(path -> path.matches("[^/]+/demo/.+"))
                 .filter(path -> manifest(files(path.split("/")[0])).process().equals(service.name()))
-                .collect(Collectors.toMap(ShippedPacks::fileName, path -> new String(read(path), StandardCharsets.UTF_8))));
+                .collect(Collectors.toMap(
+                        ShippedPacks::fileName, path -> new String(read(path), StandardCharsets.UTF_8))));
     }
 
     public static ServiceBundle bundle(ModelFiles pack, LegalClock clock) {

@@ -1,11 +1,11 @@
 package org.chancery.processes;
 
-import java.util.regex.Pattern;
 import java.text.Normalizer;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.chancery.engine.FieldValidator;
 import org.chancery.rules.CitizenId;
 import org.chancery.rules.LegalClock;
@@ -35,10 +35,13 @@ public final class StandardFieldChecks {
     /** Refuses characters by which a name would differ from another that looks the same, except for case and punctuation. */
     private static Optional<String> validateName(String name) {
         String plain = name.replaceAll("[（）]", "");
-        if (!Normalizer.isNormalized(plain, Normalizer.Form.NFKC) || INVISIBLE.matcher(plain).find()) {
+        if (!Normalizer.isNormalized(plain, Normalizer.Form.NFKC)
+                || INVISIBLE.matcher(plain).find()) {
             return Optional.of("check.company-name.characters");
         }
-        return plain.codePoints().anyMatch(Character::isLetterOrDigit) ? Optional.empty() : Optional.of("check.company-name.empty");
+        return plain.codePoints().anyMatch(Character::isLetterOrDigit)
+                ? Optional.empty()
+                : Optional.of("check.company-name.empty");
     }
 
     /** Normalises a lower-case check character x to the standard's X before it is stored. */

@@ -8,6 +8,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService.Task;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.ShardablePack;
+import org.chancery.processes.ShippedPacks;
 
 /** A business registration case, advanced through the engine API to a state where screens have most to show. */
 public record RegistrationCaseFixture(String number) {
@@ -84,6 +86,13 @@ public record RegistrationCaseFixture(String number) {
                 number,
                 Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "住所证明与申请不符"));
         return new RegistrationCaseFixture(number);
+    }
+
+    /** Deploys a version whose cases go to the shard of their jurisdiction. */
+    public static void deployShardable(ConsoleFixture console) {
+        Map<String, byte[]> files = ShardablePack.of(
+                ShippedPacks.files(ShippedPacks.BUSINESS_REGISTRATION).resources());
+        RETRY.run(() -> console.bean(Engine.class).models().deploy(actor(console, "analyst"), "est", files));
     }
 
     /** Submits the founder's application for this company. Idempotent. */

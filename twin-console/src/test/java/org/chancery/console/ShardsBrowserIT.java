@@ -91,6 +91,7 @@ class ShardsBrowserIT {
     }
 
     private void processCaseAndVerifyReceipt() {
+        RegistrationCaseFixture.deployShardable(console);
         number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
         assertThat(number).endsWith("-EAST");
         admin.navigate("case/" + number);

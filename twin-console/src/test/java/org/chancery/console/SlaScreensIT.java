@@ -101,6 +101,7 @@ class SlaScreensIT {
 
     private static void assertListsSpanShards(ConsoleFixture console, String secondLate) {
         RetryingClient retry = new RetryingClient(Duration.ofSeconds(60));
+        RegistrationCaseFixture.deployShardable(console);
         retry.addShard(console.bean(ShardRegistry.class), "west", "6501");
         String west = RegistrationCaseFixture.submit(console, "乌鲁木齐胡杨软件有限公司");
         assertThat(console.bean(ShardRegistry.class).shardOf(west)).isEqualTo("west");

@@ -52,7 +52,8 @@ class PlainOperatonTest {
         LegalClock legal = TestCalendar.legalClock();
         Stream.of(
                         StarterServiceTemplate.files("stall", "Stall", "amr").resources(),
-                        ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal).resources())
+                        ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal)
+                                .resources())
                 .forEach(files -> {
                     DeploymentBuilder deployment = engine.getRepositoryService().createDeployment();
                     files.forEach(

@@ -1,11 +1,11 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.EngineServices;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineServices;
 import org.chancery.engine.FieldValidator;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.form.FormSchema;

@@ -1,6 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.ShardRegistry;
 import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
+import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.TwinTopics;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
@@ -112,12 +112,14 @@ final class ExtensionPropertyRules {
 
     /** Requires the jurisdiction field to be a public field of the start form, because a case's shard is public. */
     static Stream<Finding> checkJurisdiction(ParsedDeployment files, ModelFile file, Element element) {
-        return Stream.concat(processProperty(file, element, ProcessMetadata.JURISDICTION)
-                .filter(key -> !isValidRoutingField(files, ProcessMetadata.of(file, element.getAttribute("id")), key))
-                .map(key -> finding(file, element, "model.jurisdiction", Map.of("name", key))),
+        return Stream.concat(
+                processProperty(file, element, ProcessMetadata.JURISDICTION)
+                        .filter(key ->
+                                !isValidRoutingField(files, ProcessMetadata.of(file, element.getAttribute("id")), key))
+                        .map(key -> finding(file, element, "model.jurisdiction", Map.of("name", key))),
                 processProperty(file, element, ProcessMetadata.SHARD)
-                .filter(shard -> !shard.equals(ShardRegistry.MAIN))
-                .map(shard -> finding(file, element, "model.shard", Map.of())));
+                        .filter(shard -> !shard.equals(ShardRegistry.MAIN))
+                        .map(shard -> finding(file, element, "model.shard", Map.of())));
     }
 
     private static boolean isValidRoutingField(ParsedDeployment files, ProcessMetadata process, String key) {

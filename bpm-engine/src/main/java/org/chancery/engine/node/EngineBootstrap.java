@@ -1,6 +1,5 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.model.DeploymentExtension;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,6 +71,7 @@ import org.chancery.engine.message.CaseOpener;
 import org.chancery.engine.message.CrossShardMessageRelay;
 import org.chancery.engine.message.SendMessageDelegate;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.model.DeploymentExtension;
 import org.chancery.engine.model.DeploymentGuard;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.InlineScriptFactory;
@@ -413,9 +413,12 @@ public final class EngineBootstrap {
         if (shard.isMain()) {
             c.deployer().deployBundled();
             config.businessCalendar().ifPresent(new CalendarRecorder(c.transactions(), config.clock())::recordAll);
-for (DeploymentExtension module : EngineModules.implementing(DeploymentExtension.class)) {
-config.services().forEach(service -> service.demoData().forEach((file, content) -> module.loadDemoData(c.services().proxies(c.services()), file, content)));
-}
+            for (DeploymentExtension module : EngineModules.implementing(DeploymentExtension.class)) {
+                config.services()
+                        .forEach(service -> service.demoData()
+                                .forEach((file, content) ->
+                                        module.loadDemoData(c.services().proxies(c.services()), file, content)));
+            }
         }
     }
 }

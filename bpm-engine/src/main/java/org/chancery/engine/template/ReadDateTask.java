@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.TemplateDescriptor;
-import org.chancery.engine.expression.StaticType;
 import org.chancery.engine.TemplateDescriptor.Property;
+import org.chancery.engine.expression.StaticType;
 import org.chancery.engine.gate.OfficeZone;
 
 /** Stores today's date in the office's zone. Expressions have no clock, because witnesses must recompute them. */

@@ -60,8 +60,9 @@ class CheckerFindingFormatterTest {
     private static Stream<Path> featureCheckerSources() throws IOException {
         try (Stream<Path> features = Files.list(GeneratedPage.repositoryRoot().resolve("features"))) {
             return features
-                    .flatMap(feature -> Stream.of(feature, feature.resolve("engine")).map(module -> module.resolve(
-                            "src/main/java/org/chancery/features/" + feature.getFileName() + "/conformance")))
+                    .flatMap(feature -> Stream.of(feature, feature.resolve("engine"))
+                            .map(module -> module.resolve(
+                                    "src/main/java/org/chancery/features/" + feature.getFileName() + "/conformance")))
                     .filter(Files::isDirectory)
                     .flatMap(directory -> Stream.of(directory.toFile().listFiles(File::isFile)))
                     .map(File::toPath)

@@ -53,7 +53,7 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
                 EngineVariant.config(CrashTestNode.database(directory)).withDataDirectory(directory.resolve("engine"));
         BenchNodeServer node = new BenchNodeServer(
                 BenchNodeServer.ledgerConfig(directory),
-                SyntheticDivisions.extendConfig(Integer.getInteger(SyntheticDivisions.COUNT_PROPERTY, 1), config));
+                SyntheticDivisions.extendConfig(Integer.getInteger(SyntheticDivisions.COUNT_PROPERTY, 0), config));
         Engine engine = node.engine();
         ReplayTimer replay = new ReplayTimer(engine, directory.resolve("replayed"));
         LoadTestNode loaded = new LoadTestNode(

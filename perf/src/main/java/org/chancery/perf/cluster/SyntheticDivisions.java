@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.ServiceTaskHandler;
+import org.chancery.engine.fixtures.ShardablePack;
 import org.chancery.perf.gate.RegistrationWorkload;
 
 /**
@@ -20,7 +20,6 @@ final class SyntheticDivisions {
     static final String COUNT_PROPERTY = "chancery.bench.divisions";
 
     private static final int FIRST_SYNTHETIC_CODE = 659_000;
-    private static final String CHECK = "estCheck";
 
     private SyntheticDivisions() {}
 
@@ -29,24 +28,29 @@ final class SyntheticDivisions {
         return shard == 0 ? RegistrationWorkload.DIVISION : Integer.toString(FIRST_SYNTHETIC_CODE + shard);
     }
 
-    /** Returns a configuration whose business registration service accepts divisions for this many shards. */
+    /**
+     * Returns a configuration whose business registration service runs in this many shards, and so writes no registers.
+     *
+     * @param count 0 to leave the service as it is
+     */
     static EngineConfig extendConfig(int count, EngineConfig config) {
-        if (count == 1) {
+        if (count == 0) {
             return config;
         }
         ServiceBundle registration = config.services().getFirst();
-        Map<String, byte[]> files = new HashMap<>(registration.resources());
-        IntStream.range(1, count)
-                .forEach(shard -> files.replaceAll((name, file) -> addFormOption(forShard(shard), file)));
-        Map<String, ServiceTaskHandler> handlers = new HashMap<>(registration.handlers());
-        handlers.put(CHECK, context -> {
-            registration.handlers().get(CHECK).run(context);
-            context.setVariable("addressKnown", true);
-        });
+        Map<String, byte[]> files = ShardablePack.of(registration.resources());
+        Map<String, String> demoData = new HashMap<>(registration.demoData());
+        for (String division :
+                IntStream.range(1, count).mapToObj(SyntheticDivisions::forShard).toList()) {
+            files.replaceAll((name, file) -> addFormOption(division, file));
+            demoData.merge("streets.csv", division + "/示范路,1,200,2020-01-01\n", String::concat);
+        }
         List<ServiceBundle> services =
-                List.of(new ServiceBundle(registration.name(), files, handlers, registration.calendar()));
+                List.of(new ServiceBundle(registration.name(), files, Map.of(), registration.calendar())
+                        .withDemoData(demoData));
         return new EngineConfig(
-                config.nodeId(), config.database(), config.clock(), services, config.checks(), config.runJobs());
+                        config.nodeId(), config.database(), config.clock(), services, config.checks(), config.runJobs())
+                .withDataDirectory(config.dataDirectory().orElseThrow());
     }
 
     /** Inserts the division before the default one in every form that offers it. */

@@ -107,8 +107,7 @@ public final class BacktestBench {
             throws InterruptedException {
         long start = System.nanoTime();
         String id = backtests.start(
-                ANALYST,
-                new BacktestService.Request(RegistrationWorkload.SERVICE, files, Instant.EPOCH, cases, false));
+                ANALYST, new BacktestService.Request(RegistrationWorkload.SERVICE, files, Instant.EPOCH, cases, false));
         while (backtests.get(ANALYST, id).state() == BacktestService.State.RUNNING) {
             Thread.sleep(10);
         }

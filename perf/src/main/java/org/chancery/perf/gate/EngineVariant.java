@@ -1,7 +1,5 @@
 package org.chancery.perf.gate;
 
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.processes.ShippedPacks;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
@@ -27,6 +25,8 @@ import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 

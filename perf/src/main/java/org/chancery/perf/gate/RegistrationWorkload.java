@@ -63,8 +63,8 @@ public final class RegistrationWorkload {
 
     /** Submits an application for a company in this division. */
     public String submit(int client, long serial, String division) {
-        return RETRY.call(() -> cases.start(
-                founder(client), SERVICE, application(serial, division), "bench-" + serial));
+        return RETRY.call(
+                () -> cases.start(founder(client), SERVICE, application(serial, division), "bench-" + serial));
     }
 
     /**

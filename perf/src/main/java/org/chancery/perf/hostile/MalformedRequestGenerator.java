@@ -1,6 +1,5 @@
 package org.chancery.perf.hostile;
 
-import org.chancery.perf.gate.RegistrationWorkload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +13,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.perf.gate.RegistrationWorkload;
 
 /** Sends malformed input to each operation of the OpenAPI description in turn, and to paths that it leaves out. */
 final class MalformedRequestGenerator {

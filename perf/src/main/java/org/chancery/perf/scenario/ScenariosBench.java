@@ -1,7 +1,5 @@
 package org.chancery.perf.scenario;
 
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.processes.ShippedPacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +21,8 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 
 /**

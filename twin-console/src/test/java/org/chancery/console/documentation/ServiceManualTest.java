@@ -1,6 +1,5 @@
 package org.chancery.console.documentation;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Tool;
@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 class ServiceManualTest {
 
     private static final MessageBundles TEXTS = new MessageBundles(List.of("org.chancery.console.messages"));
-    private static final ModelFiles REGISTRATION = ModelFiles.read(
-            ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock()).resources());
+    private static final ModelFiles REGISTRATION =
+            ModelFiles.read(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock())
+                    .resources());
     private static final ModelRevisionRef VERSION = new ModelRevisionRef.DeployedVersion("est", 3);
     private static final ModelRevisionRef DRAFT = new ModelRevisionRef.DraftRevision("d1", 12);
 

@@ -1,6 +1,5 @@
 package org.chancery.console.observability;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EngineConfig;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package org.chancery.processes.comparison;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import org.chancery.engine.ModelDiffService.Change;
 import org.chancery.engine.ModelDiffService.Severity;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.modeldiff.ModelFilesDiff;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -90,7 +90,7 @@ public class ModelDiffPropertyTest {
 
     /** Returns the models to mutate. A feature that ships its own overrides this. */
     protected ModelFiles shipped() {
-        return ModelFiles.read(
-                ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock()).resources());
+        return ModelFiles.read(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock())
+                .resources());
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.processes.registration;
 
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,6 +25,8 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.model.ModelRuleChecker;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.CitizenId;
 import org.chancery.rules.TestCalendar;
 import org.chancery.rules.UnifiedSocialCreditCode;
@@ -40,7 +40,8 @@ class BusinessRegistrationBundleTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final ServiceBundle bundle = ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock());
+    private final ServiceBundle bundle =
+            ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock());
     private final Map<String, FieldValidator> checks =
             StandardFieldChecks.all(() -> Instant.parse("2026-11-23T01:00:00Z"), TestCalendar.legalClock());
 
@@ -140,7 +141,11 @@ class BusinessRegistrationBundleTest {
                 .map(match -> "option.reason." + match.group(1))
                 .collect(Collectors.toSet());
         reasons.add("option.reason.NOT_REGISTRABLE");
-        assertThat(Pattern.compile("\"art-\\d+\": \"([^\"]+)").matcher(text("est.bpmn")).results().map(match -> "《市场主体登记管理条例》" + match.group(1))).isNotEmpty()
+        assertThat(Pattern.compile("\"art-\\d+\": \"([^\"]+)")
+                        .matcher(text("est.bpmn"))
+                        .results()
+                        .map(match -> "《市场主体登记管理条例》" + match.group(1)))
+                .isNotEmpty()
                 .allSatisfy(ground -> assertThat(english).contains("option.ground." + ground));
         assertThat(english.stream().filter(key -> key.startsWith("option.reason.")))
                 .containsExactlyInAnyOrderElementsOf(reasons);
@@ -248,8 +253,9 @@ class BusinessRegistrationBundleTest {
     @Test
     void nameThatImitatesAnotherIsRejectedWhenItIsEntered() throws Exception {
         for (String form : List.of("est-start.form", "est-supplement.form")) {
-for (String name : List.of("\uFDFA".repeat(18), "乌鲁木齐ＡＢ有限公司", "云杉\u200B有限公司", "云杉\u3000有限公司")) {
-assertThat(problems(form, name)).as(form).containsExactly("check.company-name.characters"); }
+            for (String name : List.of("\uFDFA".repeat(18), "乌鲁木齐ＡＢ有限公司", "云杉\u200B有限公司", "云杉\u3000有限公司")) {
+                assertThat(problems(form, name)).as(form).containsExactly("check.company-name.characters");
+            }
             assertThat(problems(form, "（（）·）")).as(form).containsExactly("check.company-name.empty");
             assertThat(problems(form, "乌鲁木齐AB（云杉） 有限公司")).as(form).isEmpty();
         }

@@ -1,7 +1,5 @@
 package org.chancery.processes.registration;
 
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
@@ -33,7 +33,8 @@ class BusinessRegistrationScenarioIT {
 
     private static final String COMMITMENT = ":\"[-_0-9A-Za-z]{43}\"";
 
-    private static final ServiceBundle BUNDLE = ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock());
+    private static final ServiceBundle BUNDLE =
+            ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock());
 
     @TempDir
     static Path data;
@@ -83,8 +84,8 @@ class BusinessRegistrationScenarioIT {
 
     /** Returns the ids of the model's gateways, decisions and boundary events, and of their outgoing flows. */
     private static List<String> branchElementIds() {
-        try (InputStream model = ShippedPacks.class.getResourceAsStream(
-                "/org/chancery/packs/business-registration/est.bpmn")) {
+        try (InputStream model =
+                ShippedPacks.class.getResourceAsStream("/org/chancery/packs/business-registration/est.bpmn")) {
             String text = new String(model.readAllBytes(), StandardCharsets.UTF_8);
             List<String> nodes = ids(text, "(?:\\w+Gateway|businessRuleTask|boundaryEvent) id=\"([-\\w]+)\"");
             assertThat(nodes).hasSizeGreaterThan(10);

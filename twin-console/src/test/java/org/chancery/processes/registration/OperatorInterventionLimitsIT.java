@@ -1,7 +1,5 @@
 package org.chancery.processes.registration;
 
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +18,8 @@ import org.chancery.engine.ProcessAdminService.ExecutionState;
 import org.chancery.engine.ProcessAdminService.Modification;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;

@@ -41,12 +41,10 @@ final class RegistrationHistoryAssertions {
                         assertThat(rerun.finding()).as("%s", rerun).isEqualTo(DecisionReevaluation.Finding.SAME));
 
         BacktestService backtests = engine.service(BacktestService.class);
-        ModelFiles unchanged = engine.service(DraftService.class)
-                .files(AUDITOR, new ModelRevisionRef.DeployedVersion("est", 1));
+        ModelFiles unchanged =
+                engine.service(DraftService.class).files(AUDITOR, new ModelRevisionRef.DeployedVersion("est", 1));
         String run = backtests.start(
-                AUDITOR,
-                new BacktestService.Request(
-                        "est", unchanged, Instant.EPOCH, CaseService.MAX_RESULTS, false));
+                AUDITOR, new BacktestService.Request("est", unchanged, Instant.EPOCH, CaseService.MAX_RESULTS, false));
         long end = System.nanoTime() + Duration.ofSeconds(120).toNanos();
         while (backtests.get(AUDITOR, run).state() == BacktestService.State.RUNNING && System.nanoTime() < end) {
             LockSupport.parkNanos(10_000_000);

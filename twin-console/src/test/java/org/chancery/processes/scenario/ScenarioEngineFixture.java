@@ -1,6 +1,5 @@
 package org.chancery.processes.scenario;
 
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -45,6 +44,7 @@ import org.chancery.engine.scenario.ScenarioScript;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.proof.NodeSigningKey;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 
 /**
@@ -194,15 +194,19 @@ public final class ScenarioEngineFixture implements AutoCloseable {
 
     /** Returns the default business registration application used by scenarios. */
     public static Map<String, Object> defaultApplication() {
-        return ScenarioScript.findSharedDefaults(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock())
-                        .scenarios())
+        return ScenarioScript.findSharedDefaults(
+                        ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock())
+                                .scenarios())
                 .orElseThrow()
                 .values();
     }
 
     public void play(ServiceBundle service, String file) {
         // A scenario that counts the companies at an address uses addresses of its own.
-        startScenario(service.scenarios().get(file).contains("company-premises") ? Set.of("companyName") : Set.of("companyName", "address"));
+        startScenario(
+                service.scenarios().get(file).contains("company-premises")
+                        ? Set.of("companyName")
+                        : Set.of("companyName", "address"));
         ScenarioInterpreter play =
                 new ScenarioInterpreter(driver, service.name(), ScenarioScript.findSharedDefaults(service.scenarios()));
         assertThat(play.run(new ScenarioScript(service.scenarios().get(file))))

@@ -1,7 +1,5 @@
 package org.chancery.processes.scenario;
 
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.processes.ShippedPacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,6 +18,8 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
@@ -31,7 +31,8 @@ class ShippedScenariosTest {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
     private static final LegalClock LEGAL = TestCalendar.legalClock();
-    private static final ServiceBundle REGISTRATION_SERVICE = ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, LEGAL);
+    private static final ServiceBundle REGISTRATION_SERVICE =
+            ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, LEGAL);
 
     private static Engine engine;
 

@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
@@ -38,8 +38,7 @@ class FollowUpRestartIT {
         List<ServiceBundle> services = List.of(
                 ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal),
                 ShippedPacks.bundlesFor("ratings", legal).getFirst());
-        try (var fixture =
-                new ScenarioEngineFixture(data, clock, services, StandardFieldChecks.all(clock, legal))) {
+        try (var fixture = new ScenarioEngineFixture(data, clock, services, StandardFieldChecks.all(clock, legal))) {
             fixture.startScenario(Set.of());
             fixture.submit(ScenarioEngineFixture.defaultApplication());
             fixture.complete(

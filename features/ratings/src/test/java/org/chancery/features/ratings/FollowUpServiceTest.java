@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +22,7 @@ import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
@@ -37,7 +37,8 @@ class FollowUpServiceTest {
 
     private static final Actor ANALYST = UngatedEngineFixture.ANALYST;
     private static final LegalClock LEGAL = TestCalendar.legalClock();
-    private static final ServiceBundle REGISTRATION = ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, LEGAL);
+    private static final ServiceBundle REGISTRATION =
+            ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, LEGAL);
     private static final ServiceBundle FOLLOW_UP =
             ShippedPacks.bundlesFor("ratings", LEGAL).getFirst();
 

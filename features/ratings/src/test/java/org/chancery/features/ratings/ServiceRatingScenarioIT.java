@@ -1,6 +1,5 @@
 package org.chancery.features.ratings;
 
-import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +24,7 @@ import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.scenario.MovableClock;
 import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
@@ -118,8 +118,7 @@ class ServiceRatingScenarioIT {
                 }
             }
         }
-        return new RatingService.Totals(
-                "est", grades, excluded, inTime.get(true), inTime.get(false));
+        return new RatingService.Totals("est", grades, excluded, inTime.get(true), inTime.get(false));
     }
 
     /** Tested here because it needs a calendar, which the engine's notification tests lack. */

@@ -1,6 +1,5 @@
 package org.chancery.features.registers;
 
-import org.chancery.processes.StandardFieldChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.registers.RegisterFixture.COLLEAGUE;
 import static org.chancery.features.registers.RegisterFixture.REGISTRAR;
@@ -26,6 +25,7 @@ import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -23,10 +23,14 @@ record DemoDataLoader(EngineServices services) {
      */
     void load(String file, String csv) {
         String register = file.replaceFirst("\\.csv$", "");
-        String custodian = services.service(RegisterService.class).get(READER, register).declaration().custodian();
+        String custodian = services.service(RegisterService.class)
+                .get(READER, register)
+                .declaration()
+                .custodian();
         RegisterLoadService loads = services.service(RegisterLoadService.class);
         Actor proposer = clerk("p-demo-proposer", custodian);
-        if (loads.list(proposer, register).stream().anyMatch(load -> load.written().rows() > 0)) {
+        if (loads.list(proposer, register).stream()
+                .anyMatch(load -> load.written().rows() > 0)) {
             return;
         }
         try {

@@ -93,8 +93,8 @@ final class RegisterStepExecutor {
 
     private void find() {
         LocalDate day = readDay().orElseGet(factory::today);
-        Optional<EntryVersion> entry = read(
-                        main -> new EntryRepository(main, task.register()).find(key, day, Optional.empty()))
+        Optional<EntryVersion> entry = read(main ->
+                        new EntryRepository(main, task.register()).find(key, day, Optional.empty()))
                 .filter(found -> !found.closed());
         if (entry.isEmpty() && task.foundIn().isEmpty()) {
             throw refuse("absent", rejection("register.absent"));
@@ -109,11 +109,12 @@ final class RegisterStepExecutor {
         task.foundIn().ifPresent(variable -> context.setVariable(variable, entry.isPresent()));
         new TreeMap<>(task.values()).forEach((variable, field) -> context.setVariable(variable, values.get(field)));
         new TreeMap<>(task.personalValues())
-                .forEach((variable, field) -> entry.map(found -> found.personal().get(field))
-                        .map(PersonalValue.Store.current().orElseThrow()::decrypt)
-                        .ifPresentOrElse(
-                                value -> context.setPersonalVariable(variable, value),
-                                () -> context.setVariable(variable, null)));
+                .forEach(
+                        (variable, field) -> entry.map(found -> found.personal().get(field))
+                                .map(PersonalValue.Store.current().orElseThrow()::decrypt)
+                                .ifPresentOrElse(
+                                        value -> context.setPersonalVariable(variable, value),
+                                        () -> context.setVariable(variable, null)));
     }
 
     /** Leaves the same traces with and without an entry: one event, and padded values of the key's own subjects. */

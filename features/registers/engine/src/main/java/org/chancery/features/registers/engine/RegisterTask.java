@@ -1,15 +1,14 @@
 package org.chancery.features.registers.engine;
 
-import java.util.HashMap;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.TemplateDescriptor;

@@ -1,12 +1,12 @@
 package org.chancery.features.registers.engine;
 
-import org.chancery.engine.EngineServices;
 import java.sql.Connection;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineServices;
 import org.chancery.engine.form.LookupExtension;
 import org.chancery.engine.gate.OfficeZone;
 import org.chancery.engine.model.DeploymentExtension;
