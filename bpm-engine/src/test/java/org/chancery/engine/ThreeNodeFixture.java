@@ -86,7 +86,11 @@ public abstract class ThreeNodeFixture {
     }
 
     public LedgerNodeConfig config(int node) {
-        return new LedgerNodeConfig(ORIGIN, directory(node), List.of(), Duration.ofSeconds(4), 0);
+        return config(directory(node));
+    }
+
+    public static LedgerNodeConfig config(Path directory) {
+        return new LedgerNodeConfig(ORIGIN, directory, List.of(), Duration.ofSeconds(4), 0);
     }
 
     public int leader() throws InterruptedException {

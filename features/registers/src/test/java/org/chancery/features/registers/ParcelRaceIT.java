@@ -1,5 +1,13 @@
 package org.chancery.features.registers;
 
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.testkit.TestJvm;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.engine.EngineConfig;
+import org.awaitility.Awaitility;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.registers.RegisterFixture.PARCELS;
 import static org.chancery.features.registers.RegisterFixture.REGISTRAR;
@@ -25,7 +33,7 @@ import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Lets pairs of cases on two standbys compete for parcels, while the leader fails. */
+/** Lets pairs of cases on two standbys compete for parcels, while the leader is killed. */
 @Tag(Suite.CLUSTER)
 class ParcelRaceIT extends ThreeNodeFixture {
 
@@ -35,20 +43,50 @@ class ParcelRaceIT extends ThreeNodeFixture {
 
     private record Application(Actor applicant, String number) {}
 
+    /** Runs node 1 from its directory, until it is killed or the test's JVM ends. */
+    public static final class FirstNode {
+
+        public static void main(String[] arguments) throws IOException {
+            start(1, config(Path.of(arguments[0])));
+            System.in.readAllBytes();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
     @Override
     protected void start(int node) {
-        LedgerNode ledgerNode = LedgerNode.start(config(node));
-        nodes.put(
-                node,
-                new Node(
-                        ledgerNode,
-                        EngineNode.start(
-                                RegisterFixture.config(
-                                        "engine-" + node,
-                                        directory(node).resolve("engine"),
-                                        ParcelPack.files("closed")),
-                                ledgerNode.ledger(),
-                                ledgerNode.subjectKeys())));
+        nodes.put(node, start(node, config(node)));
+    }
+
+    private static Node start(int node, LedgerNodeConfig config) {
+        LedgerNode ledgerNode = LedgerNode.start(config);
+        EngineConfig engine = RegisterFixture.config("engine-" + node, config.data().resolve("engine"), ParcelPack.files("closed"));
+        return new Node(ledgerNode, EngineNode.start(engine, ledgerNode.ledger(), ledgerNode.subjectKeys()));
+    }
+
+    /** Moves node 1 to a process of its own, and makes it the leader. */
+    private Process forkLeader() throws Exception {
+        Node first = nodes.remove(1);
+        first.engine().close();
+        first.ledgerNode().close();
+        List<String> command = TestJvm.command(FirstNode.class);
+        command.add(directory(1).toString());
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(3)).ignoreExceptions().until(() -> { boolean done = isFirstNodeLeader(); handOver(); return done; });
+        return process;
+    }
+
+    private void handOver() {
+        for (Node node : nodes.values()) {
+            ClusterMessaging members = node.ledgerNode().ledger().messaging().orElseThrow();
+            if (members.leader().equals(Optional.of(members.self()))) {
+                members.transferLeadership();
+            }
+        }
+    }
+
+    private boolean isFirstNodeLeader() {
+        return nodes.values().stream().allMatch(node -> node.ledgerNode().ledger().messaging().orElseThrow().leader().equals(Optional.of("voter-1")));
     }
 
     /** Even pairs compete to create the parcel, and odd ones to hold it. */
@@ -63,8 +101,8 @@ class ParcelRaceIT extends ThreeNodeFixture {
 
     @Test
     void exactlyOneCaseOfEachPairWins() throws Exception {
-        int leader = leader();
-        List<Engine> survivors = standbys();
+        Process leader = forkLeader();
+        List<Engine> survivors = nodes.values().stream().map(Node::engine).toList();
         List<Future<Application>> applications = new ArrayList<>();
         try (ExecutorService clients = Executors.newFixedThreadPool(2 * CONCURRENT_PAIRS)) {
             for (int pair = 0; pair < PAIRS; pair++) {
@@ -73,10 +111,11 @@ class ParcelRaceIT extends ThreeNodeFixture {
                 survivors.forEach(engine -> applications.add(clients.submit(() -> apply(engine, number, together))));
             }
             applications.get(PAIRS).get();
-            Node failed = nodes.remove(leader);
+            assertThat(isFirstNodeLeader()).as("node 1 is still the leader").isTrue();
             assertThat(applications.getLast()).as("the race is still running").isNotDone();
-            failed.ledgerNode().close(); // first, so that it cannot hand over
-            failed.engine().close();
+            assertThat(leader.destroyForcibly().waitFor()).as("exit code of SIGKILL").isEqualTo(137);
+        } finally {
+            leader.destroyForcibly();
         }
         assertNodesConsistent();
 
