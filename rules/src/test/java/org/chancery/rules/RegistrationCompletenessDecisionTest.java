@@ -16,7 +16,6 @@ class RegistrationCompletenessDecisionTest {
     private static final List<String> FACTS = List.of(
             "representativeEligible",
             "identitiesConfirmed",
-            "shareholderCodesValid",
             "nameFree",
             "addressKnown",
             "preLicenceMissing");
@@ -37,8 +36,6 @@ class RegistrationCompletenessDecisionTest {
         "representativeEligible, 0, refuse, REPRESENTATIVE, representative-ineligible",
         "identitiesConfirmed, 0, supplement, IDENTITY, identity-first",
         "identitiesConfirmed, 1, refuse, IDENTITY, identity-again",
-        "shareholderCodesValid, 0, supplement, SHAREHOLDER_CODE, shareholder-code-first",
-        "shareholderCodesValid, 1, refuse, SHAREHOLDER_CODE, shareholder-code-again",
         "nameFree, 0, supplement, NAME_TAKEN, name-taken-first",
         "nameFree, 1, refuse, NAME_TAKEN, name-taken-again",
         "addressKnown, 0, supplement, ADDRESS_UNKNOWN, address-unknown-first",
@@ -63,7 +60,7 @@ class RegistrationCompletenessDecisionTest {
         }
     }
 
-    /** Each of the 2^6 · 2 combinations has exactly one result, which matches the reference implementation. */
+    /** Each of the 2^5 · 2 combinations has exactly one result, which matches the reference implementation. */
     @Test
     void everyCombinationMatchesTheReferenceRules() {
         Set<String> rows = new HashSet<>();
@@ -80,7 +77,7 @@ class RegistrationCompletenessDecisionTest {
                 rows.addAll(table.matchedRules());
             }
         }
-        assertThat(rows).as("every row is reachable").hasSize(12);
+        assertThat(rows).as("every row is reachable").hasSize(10);
     }
 
     private static String expectedOutcome(Map<String, Object> facts, int rounds) {

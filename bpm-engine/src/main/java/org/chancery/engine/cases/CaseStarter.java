@@ -22,6 +22,7 @@ import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;

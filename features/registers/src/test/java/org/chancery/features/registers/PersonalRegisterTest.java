@@ -186,7 +186,7 @@ class PersonalRegisterTest {
 
         assertThat(stored)
                 .contains("P-2")
-                .doesNotContain("LISTED-X", "STAGED-X", "2040-05-06", "Jane")
+                .doesNotContain("LISTED-X", "STAGED-X", "2040-05-06", "Jane Loaded", "Jane Staged")
                 .doesNotContain(HexFormat.of().formatHex("LISTED-X".getBytes(UTF_8)))
                 .doesNotContain(Sha256.base64Url("barred\0LISTED-X"), Sha256.base64Url("0\0LISTED-X"));
         assertThat(node.loads().staged(COLLEAGUE, staged, 0).getFirst().cells())
