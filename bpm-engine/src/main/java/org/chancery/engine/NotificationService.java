@@ -111,6 +111,8 @@ public interface NotificationService {
         RECEIVED,
         /** The case waits for its applicant. */
         ASKED,
+        /** A task waits for a party. */
+        TASK,
         /** The case is back with the office. */
         CONTINUED,
         PAUSED,

@@ -152,6 +152,8 @@ public interface SlaService {
             /** An automated step has failed. */
             STUCK,
             APPLICANT,
+            /** Waiting for a party, who may not have joined yet. */
+            PARTY,
             QUEUE,
             /** The task is assigned to a clerk. */
             IN_PROGRESS,

@@ -36,6 +36,7 @@ class EveryRouteIT {
                 new RouteCheck("founder", "apply", "", ".services a"),
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
                 new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
+                new RouteCheck("founder", "join", "?case=" + sample.examined, ".notice"),
                 new RouteCheck("founder", "notifications", "", ".told li"),
                 new RouteCheck("founder", "case", "/" + sample.registered, DIAGRAM),
                 new RouteCheck("registrar", "", "", ".task-list a"),

@@ -2,6 +2,7 @@ package org.chancery.engine.admin;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -72,13 +73,15 @@ final class MigrationMappingRules {
                 .toList();
     }
 
-    /** An open task must keep its department, and pending mandatory steps that still exist must stay reachable. */
+    /** An open task must keep its department or party, and pending mandatory steps that still exist must stay reachable. */
     Optional<String> findBlocker(String element) {
         String target = mapped.get(element);
         if (target == null) {
             return Optional.of("operation.unmapped");
         }
-        if (!groups(from, element).equals(groups(to, target))) {
+        if (!groups(from, element).equals(groups(to, target))
+                || !Objects.equals(
+                        from.taskParties().get(element), to.taskParties().get(target))) {
             return Optional.of("operation.other-department");
         }
         if (target.equals(element)) {

@@ -13,6 +13,7 @@ import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -34,7 +35,9 @@ record RunningCaseOperations(ProcessEngine engine) {
     /** Checks that the actor may change the case and locks it optimistically. The loser of a conflict retries. */
     CaseEntity lockForChange(Connection connection, OperationContext operation, String number) {
         CaseEntity file = require(connection, number);
-        if (file.applicant().equals(operation.actor().personId())) {
+        if (new PartyRepository(connection)
+                .findParticipants(file)
+                .contains(operation.actor().personId())) {
             throw new NotPermitted("operation.own-case", Map.of());
         }
         ExecutionEntity root = root(file);

@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.form.FormField;
@@ -14,6 +16,7 @@ import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.task.ActorAuthority;
 import org.operaton.bpm.engine.TaskService;
@@ -22,6 +25,9 @@ import org.operaton.bpm.engine.task.Task;
 /**
  * Decides what a user may see of a case. The applicant sees everything but internal findings. Auditors, administrators,
  * data officers and process operators see all cases without personal fields; city operators see the city's cases.
+ *
+ * <p>A party sees the public input, the results and their own personal fields, which are hidden from the applicant.
+ * Other people's personal fields reach either of them only in the form of their task.
  *
  * <p>A department sees the cases in which it has or had a task: the applicant's input, its own forms, and other
  * departments' results but not their notes. It sees personal fields only if the form of one of its open tasks shows
@@ -87,22 +93,64 @@ public final class CaseAccessPolicy {
         return baseVisibility(actor, file, cases)
                 .map(visibility -> visibility.allPersonal()
                                 || visibility.knownFields().isEmpty() && !isInvolved(actor, file, cases)
+                                || partyOf(actor, file, cases).isPresent()
                         ? visibility
                         : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields()));
     }
 
     /** Returns the visibility without the personal fields granted by open tasks, which are slow to determine. */
     public Optional<Visibility> baseVisibility(Actor actor, CaseEntity file, CaseRepository cases) {
+        Optional<String> party = partyOf(actor, file, cases);
+        if (party.isPresent()) {
+            Set<String> personal = personalFieldsOf(party.get()::equals, file);
+            Set<String> known = visibleFields(Set.of(), file);
+            known.addAll(personal);
+            return Optional.of(new Visibility(false, personal, Optional.of(known)));
+        }
         boolean own = actor.personId().equals(file.applicant());
         if (own || canSeeAllCases(actor) || actor.hasRole(Role.CITY_OPERATOR) && file.isOpenedByTwin()) {
             return Optional.of(
-                    new Visibility(own, Set.of(), Optional.empty(), own ? internalFindings(file) : Set.of()));
+                    new Visibility(own, Set.of(), Optional.empty(), own ? hiddenFromApplicant(file, cases) : Set.of()));
         }
         Set<String> groups = groups(actor, file, cases);
         return cases.hasTaskForGroups(file.rootId(), groups)
                         && cases.findAccessVeto(file, actor).isEmpty()
                 ? Optional.of(new Visibility(false, Set.of(), Optional.of(visibleFields(groups, file))))
                 : Optional.empty();
+    }
+
+    private static Optional<String> partyOf(Actor actor, CaseEntity file, CaseRepository cases) {
+        return new PartyRepository(cases.connection()).findName(file.number(), actor.personId());
+    }
+
+    /** Returns the personal fields that the matching parties enter, or that are about them. */
+    private Set<String> personalFieldsOf(Predicate<String> party, CaseEntity file) {
+        ProcessMetadata process = files.process(file.definitionId());
+        return files.forms(file.definitionId())
+                .flatMap(form -> form.fields().stream()
+                        .filter(field -> field.personal() && party.test(field.subject())
+                                || field.takesPersonal()
+                                        && party.test(process.formParties().get(form.id()))))
+                .map(FormField::key)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the internal findings, and the parties' personal fields that the applicant does not enter. */
+    private Set<String> hiddenFromApplicant(CaseEntity file, CaseRepository cases) {
+        ProcessMetadata process = files.process(file.definitionId());
+        Set<String> hidden = personalFieldsOf(process.taskParties()::containsValue, file);
+        // After a migration, the current forms may no longer say whose a stored field is.
+        hidden.addAll(new PartyRepository(cases.connection()).findFieldNames(file));
+        Stream<String> taskForms = process.taskForms().keySet().stream()
+                .filter(task -> process.taskGroups().get(task).isEmpty()
+                        && !process.taskParties().containsKey(task))
+                .map(process.taskForms()::get);
+        Stream.concat(process.startForm().stream(), taskForms)
+                .flatMap(form -> fields(file, form).stream())
+                .filter(FormField::takesPersonal)
+                .forEach(field -> hidden.remove(field.key()));
+        hidden.addAll(internalFindings(file));
+        return hidden;
     }
 
     /** Returns what any department would see: the applicant's public fields and the results. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -183,7 +184,13 @@ public final class CaseStarter {
         caseKeys.requireNotErased(actor.personId());
         CaseSubjectIds persons = CaseSubjectIds.of(newEntity(actor, definition, "", "", requestKey.hash(), ""));
         SubmittedPersonalData personal = SubmittedPersonalData.ofStartForm(form, values, persons);
-        Map<String, byte[]> subjectKeys = caseKeys.getOrCreate(personal.personsIncluding(forms(definition)));
+        Set<String> subjects = personal.personsIncluding(forms(definition));
+        models.files()
+                .process(definition.getId())
+                .taskParties()
+                .values()
+                .forEach(party -> subjects.add(persons.forSubject(party)));
+        Map<String, byte[]> subjectKeys = caseKeys.getOrCreate(subjects);
         TreeMap<String, byte[]> usedKeys = new TreeMap<>(subjectKeys);
         usedKeys.keySet().retainAll(personal.persons());
         String jurisdiction = models.files().process(definition.getId()).jurisdictionOf(values);

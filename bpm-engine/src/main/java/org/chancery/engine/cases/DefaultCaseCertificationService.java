@@ -27,6 +27,7 @@ import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -231,7 +232,9 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
 
     private static CheckerFinding requireOpenDeviation(
             Connection connection, Actor actor, CheckedCase checked, FindingRef deviation) {
-        if (checked.caseEntity().applicant().equals(actor.personId())) {
+        if (new PartyRepository(connection)
+                .findParticipants(checked.caseEntity())
+                .contains(actor.personId())) {
             throw new NotPermitted("deviation.own-case", Map.of());
         }
         CheckerFinding found = checked.requireDeviation(deviation);

@@ -19,6 +19,7 @@ final class CaseReplayer {
             "defects-notice",
             "attached",
             "attachment-withdrawn",
+            "invitation-replaced",
             "status",
             "twin-read",
             "alert-case-opened",
@@ -164,6 +165,7 @@ final class CaseReplayer {
                         .ifPresent(activity -> assignments.trackAssignee(step, activity));
             case "stood-in" -> assignments.separation.recordSubstitution(step);
             case "message-received" -> checkOpening(step);
+            case "party-joined" -> assignments.checkJoin(step);
             case "variable" -> applyVariables(step);
             case "decision" ->
                 scopeOf(step)

@@ -121,9 +121,13 @@ final class ErasureChecker {
     private Optional<String> checkRequesterRole(RecordStep step) {
         boolean own = step.text("requestedBy").equals(state.applicant);
         return switch (step.text("role")) {
-            case OFFICER -> own ? Optional.of("erasure-own-case") : Optional.empty();
+            case OFFICER ->
+                own || state.partySubjects.containsKey(step.text("requestedBy"))
+                        ? Optional.of("erasure-own-case")
+                        : Optional.empty();
             case APPLICANT -> {
-                if (!own || !step.text("person").equals(state.applicant)) {
+                String subject = own ? state.applicant : state.partySubjects.get(step.text("requestedBy"));
+                if (!step.text("person").equals(subject)) {
                     yield Optional.of("erasure-not-own");
                 }
                 yield texts(step, "despite").isEmpty() ? Optional.empty() : Optional.of("erasure-despite");

@@ -237,7 +237,12 @@ public final class ProcessModelParser {
                 .flatMap(property -> Stream.of(attribute(property, "value").split("[,\\s]+")))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
-        return new ProcessNode.Assignment(groups, extension(element, "assignee"), persons, separate);
+        String party = ModelDom.extensions(element, "property")
+                .filter(property -> attribute(property, "name").equals("party"))
+                .map(property -> attribute(property, "value"))
+                .findFirst()
+                .orElse("");
+        return new ProcessNode.Assignment(groups, extension(element, "assignee"), persons, separate, party);
     }
 
     private static ProcessNode.DecisionCall parseDecisionCall(DomElement element) {

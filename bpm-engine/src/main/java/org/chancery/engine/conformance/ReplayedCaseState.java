@@ -20,6 +20,10 @@ final class ReplayedCaseState {
     private Optional<ReplayScope> root = Optional.empty();
     /** The applicant's key; empty if there is none. */
     String applicant = "";
+    /** The key of the person who has joined as each party, by party name. */
+    final Map<String, String> parties = new HashMap<>();
+    /** The data subject of each party, by the person's key. */
+    final Map<String, String> partySubjects = new HashMap<>();
 
     /** The personal fields that an entitled witness knows. */
     final Map<String, Object> fields = new HashMap<>();

@@ -1,5 +1,6 @@
 package org.chancery.engine.conformance;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -7,7 +8,7 @@ import org.chancery.engine.conformance.RecordStep.StepActor;
 
 /**
  * Checks who completed a user task, as far as public records allow: their organisation, that they were the assignee,
- * and that they did not decide their own application.
+ * and that they did not decide their own case. Records do not show whether a new party held an invitation.
  */
 final class TaskAuthorizationChecker {
 
@@ -18,6 +19,8 @@ final class TaskAuthorizationChecker {
     private final FindingCollector findings;
 
     final SeparationOfDutiesChecker separation;
+    /** The keys of those who have completed a department's task. */
+    private final Set<String> officials = new HashSet<>();
 
     TaskAuthorizationChecker(ReplayedCaseState state, FindingCollector findings) {
         this.state = state;
@@ -36,6 +39,31 @@ final class TaskAuthorizationChecker {
                 : "";
     }
 
+    /** Checks that the model has this party, and that neither it nor the person has a part in the case yet. */
+    void checkJoin(RecordStep step) {
+        String party = step.text("party");
+        String person = step.actor().map(StepActor::key).orElse("");
+        boolean declared = !party.isEmpty()
+                && state.root().stream()
+                        .flatMap(root -> root.model.nodes().values().stream())
+                        .anyMatch(node -> node.assignment().party().equals(party));
+        if (!declared
+                || state.ended
+                || person.isEmpty()
+                || state.parties.containsKey(party)
+                || isParticipant(person)
+                || officials.contains(person)) {
+            findings.addDeviation(step, "", "party-ineligible", Map.of("party", party));
+        } else {
+            state.parties.put(party, person);
+            state.partySubjects.put(person, step.text("subject"));
+        }
+    }
+
+    private boolean isParticipant(String person) {
+        return person.equals(state.applicant) || state.parties.containsValue(person);
+    }
+
     void checkCompletion(RecordStep step, ReplayedActivity activity) {
         ProcessNode.Assignment assignment = activity.node.assignment();
         if (step.actor().isEmpty()) {
@@ -45,6 +73,10 @@ final class TaskAuthorizationChecker {
         StepActor actor = step.actor().get();
         if (!assignment.groups().isEmpty()) {
             checkOfficial(step, activity, assignment.groups(), actor);
+        } else if (!assignment.party().isEmpty()) {
+            if (!actor.key().equals(state.parties.get(assignment.party()))) {
+                reportDeviation(step, activity, "other-party", Map.of("party", assignment.party()));
+            }
         } else if (assignment.assignee().equals(APPLICANT)) {
             if (!actor.key().equals(state.applicant)) {
                 reportDeviation(step, activity, "other-applicant", Map.of("organisation", actor.organisation()));
@@ -81,7 +113,8 @@ final class TaskAuthorizationChecker {
                     "other-department",
                     Map.of("organisation", actor.organisation(), "groups", String.join(", ", new TreeSet<>(groups))));
         }
-        if (actor.key().equals(state.applicant)) {
+        officials.add(actor.key());
+        if (isParticipant(actor.key())) {
             reportDeviation(step, activity, "own-case", Map.of("organisation", actor.organisation()));
         }
     }

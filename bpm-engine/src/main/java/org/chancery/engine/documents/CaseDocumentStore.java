@@ -24,8 +24,8 @@ import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 
 /**
- * Stores the documents of cases. The applicant may open all of them. Staff may open their own organisation's documents,
- * and the applicant's if the {@link DocumentAccessPolicy} allows it. Other viewers may open none.
+ * Stores the documents of cases. The applicant may open all but those of parties, and a party only their own. Staff may
+ * open their own organisation's documents, and the applicant's and parties' if the {@link DocumentAccessPolicy} allows it. Other viewers may open none.
  */
 record CaseDocumentStore(
         DocumentContext context,
@@ -45,15 +45,18 @@ record CaseDocumentStore(
     }
 
     static boolean canAttach(CaseViewer viewer) {
-        return viewer.file().endedAt().isEmpty() && (viewer.staff() || viewer.isApplicant());
+        return viewer.file().endedAt().isEmpty()
+                && (viewer.staff() || viewer.isParticipant(viewer.actor().personId()));
     }
 
     private Document toDocument(CaseViewer viewer, boolean canInspect, DataSubjectResolver parties, DocumentRow row) {
         if (row.withdrawn()) {
             return row.toRedactedDocument(State.WITHDRAWN);
         }
-        if (!viewer.isApplicant()
-                && !(row.isFromApplicant(viewer.file()) ? canInspect : row.isFromOrganisationOf(viewer))) {
+        boolean visible = viewer.isParticipant(row.by())
+                ? viewer.is(row.by()) || canInspect
+                : viewer.isApplicant() || row.isFromOrganisationOf(viewer);
+        if (!visible) {
             return row.toRedactedDocument(State.HIDDEN);
         }
         return context.decrypt(encryptionContext(viewer.caseNumber(), row.id()), row.encryptedLabel())

@@ -1,6 +1,7 @@
 package org.chancery.engine.documents;
 
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
@@ -9,12 +10,23 @@ import org.chancery.engine.persistence.CaseEntity;
 /**
  * A user and a case that they may see.
  *
- * @param staff whether their department has or had a task in the case; never true for their own application
+ * @param staff whether their department has or had a task in the case; never true for the applicant or a party
+ * @param parties the person id of each party that has joined, by name
  */
-record CaseViewer(Actor actor, CaseEntity file, Visibility visibility, boolean staff) {
+record CaseViewer(Actor actor, CaseEntity file, Visibility visibility, boolean staff, Map<String, String> parties) {
 
     boolean isApplicant() {
         return is(file.applicant());
+    }
+
+    /** Returns the name of the party as which the viewer has joined. */
+    Optional<String> party() {
+        return parties.keySet().stream().filter(name -> is(parties.get(name))).findFirst();
+    }
+
+    /** Returns whether the person is the applicant or a party. */
+    boolean isParticipant(String personId) {
+        return personId.equals(file.applicant()) || parties.containsValue(personId);
     }
 
     boolean is(String personId) {

@@ -97,6 +97,7 @@ final class DataSubjectResolver {
 
     private Set<String> resolve(Set<String> about, String text, Predicate<DecryptedRow> searched) {
         Set<String> persons = new HashSet<>(Set.of(ids.applicant()));
+        viewer.party().map(ids::forSubject).ifPresent(persons::add);
         Map<String, Set<String>> byParty = new HashMap<>();
         choices.forEach((party, each) -> byParty.put(party.id(), each));
         if (!byParty.keySet().containsAll(about)) {

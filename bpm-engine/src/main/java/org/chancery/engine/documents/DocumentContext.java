@@ -20,7 +20,7 @@ import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -41,17 +41,22 @@ record DocumentContext(
         CaseRepository cases = new CaseRepository(connection);
         return cases.findByNumber(number)
                 .flatMap(file -> rights.visibility(actor, file, cases)
-                        .map(visibility -> new CaseViewer(actor, file, visibility, isStaff(connection, actor, file))));
+                        .map(visibility -> new CaseViewer(
+                                actor,
+                                file,
+                                visibility,
+                                isStaff(connection, actor, file),
+                                new PartyRepository(connection).findJoined(number))));
     }
 
     static boolean isStaff(Connection connection, Actor actor, CaseEntity file) {
-        return !actor.personId().equals(file.applicant())
+        return !new PartyRepository(connection).findParticipants(file).contains(actor.personId())
                 && CaseAccessPolicy.isInvolved(actor, file, new CaseRepository(connection));
     }
 
     /** Like {@link #requireViewer}, but also locks the case and its documents until the transaction ends. */
     CaseViewer lockCase(Connection connection, Actor actor, String number) {
-        Jdbc.query(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", row -> true, number);
+        new CaseRepository(connection).lock(number);
         return requireViewer(connection, actor, number);
     }
 

@@ -8,7 +8,6 @@ import org.chancery.engine.DocumentService.Party;
 import org.chancery.engine.DocumentService.State;
 import org.chancery.engine.DocumentService.Type;
 import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
 
 /**
@@ -82,10 +81,6 @@ record DocumentRow(
                 now,
                 number,
                 id);
-    }
-
-    boolean isFromApplicant(CaseEntity file) {
-        return by.equals(file.applicant());
     }
 
     boolean isFromOrganisationOf(CaseViewer viewer) {

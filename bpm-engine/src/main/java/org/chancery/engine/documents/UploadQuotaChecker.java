@@ -46,30 +46,31 @@ final class UploadQuotaChecker {
     /** @throws NotPermitted if the upload would exceed a quota */
     void check(Connection connection, CaseViewer author, int size) {
         long used = DocumentRow.findByCase(connection, author.caseNumber()).stream()
-                .filter(row ->
-                        row.isFromApplicant(author.file()) ? author.isApplicant() : row.isFromOrganisationOf(author))
+                .filter(row -> author.isParticipant(row.by()) ? author.is(row.by()) : row.isFromOrganisationOf(author))
                 .count();
         if (used >= rules.maxPerCase()) {
-            throw author.isApplicant()
+            throw !author.staff()
                     ? new NotPermitted("document.too-many", Map.of("most", rules.maxPerCase()))
                     : new NotPermitted("document.too-many-of-office", Map.of("most", rules.maxPerCase()));
         }
-        if (author.isApplicant()) {
+        if (!author.staff()) {
             long remaining = rules.quota().bytesPerYear()
-                    - bytesUploadedInYear(connection, author.file().applicant());
+                    - bytesUploadedInYear(connection, author.actor().personId());
             if (size > remaining) {
                 throw new NotPermitted("document.quota-exceeded", Map.of("left", Math.max(0, remaining) / 1024));
             }
         }
     }
 
-    private long bytesUploadedInYear(Connection connection, String applicant) {
+    private long bytesUploadedInYear(Connection connection, String person) {
         return Jdbc.number(
                 connection,
-                "select coalesce(sum(d.SIZE_), 0) from CH_CASE c"
-                        + " join CH_DOCUMENT d on d.CASE_NUMBER_ = c.NUMBER_"
-                        + " where c.APPLICANT_ = ? and d.BY_ = c.APPLICANT_ and d.AT_ > ?",
-                applicant,
+                "select coalesce(sum(d.SIZE_), 0) from (select NUMBER_ from CH_CASE where APPLICANT_ = ?"
+                        + " union all select CASE_NUMBER_ from CH_PARTY where PERSON_ID_ = ?) c"
+                        + " join CH_DOCUMENT d on d.CASE_NUMBER_ = c.NUMBER_ where d.BY_ = ? and d.AT_ > ?",
+                person,
+                person,
+                person,
                 clock.instant().minus(YEAR));
     }
 }

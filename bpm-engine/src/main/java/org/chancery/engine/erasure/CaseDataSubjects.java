@@ -21,6 +21,7 @@ import org.chancery.engine.ErasureService.DataSubject;
 import org.chancery.engine.documents.DocumentErasurePreview;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
 import org.chancery.ledger.SubjectKeyStore;
@@ -44,6 +45,11 @@ final class CaseDataSubjects {
         if (new DocumentErasurePreview(connection, keys).existsInCase(caseEntity.number())) {
             byPerson.putIfAbsent(CaseSubjectIds.of(caseEntity).applicant(), List.of());
         }
+        new PartyRepository(connection)
+                .findJoined(caseEntity.number())
+                .keySet()
+                .forEach(party ->
+                        byPerson.putIfAbsent(CaseSubjectIds.of(caseEntity).forSubject(party), List.of()));
     }
 
     /** @param labels returns a field's labels by language tag */

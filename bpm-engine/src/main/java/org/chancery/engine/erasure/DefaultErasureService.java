@@ -24,6 +24,7 @@ import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SubjectKeyStore;
@@ -76,7 +77,7 @@ public final class DefaultErasureService implements ErasureService {
     public List<Hold> holds(Actor actor, String caseNumber, String personId) {
         return transactions.run(connection -> {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
-            requireCanRequest(actor, caseEntity, personId);
+            requireCanRequest(connection, actor, caseEntity, personId);
             return holds.findHolds(
                     ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId));
         });
@@ -99,7 +100,7 @@ public final class DefaultErasureService implements ErasureService {
             Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds) {
         return transactions.runAs(actor, connection -> {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
-            requireCanRequest(actor, caseEntity, personId);
+            requireCanRequest(connection, actor, caseEntity, personId);
             ErasureRepository erasures = new ErasureRepository(connection);
             erasures.lockCase(caseNumber);
             CaseDataSubjects subjects = subjects(connection, caseEntity);
@@ -147,7 +148,10 @@ public final class DefaultErasureService implements ErasureService {
         List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, person);
         holds.requireValidBasis(legalBasis, affected);
         List<Hold> current = holds.findHolds(affected);
-        if (!actor.hasRole(Role.DATA_OFFICER) || person.equals(actor.personId())) {
+        if (!actor.hasRole(Role.DATA_OFFICER)
+                || new PartyRepository(connection)
+                        .findSubjectId(caseEntity, actor.personId())
+                        .isPresent()) {
             return Set.of();
         }
         if (!overrideHolds) {
@@ -163,7 +167,7 @@ public final class DefaultErasureService implements ErasureService {
             CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
             if (!erasure.requestedBy().equals(actor.personId())) {
                 APPROVAL.requireRole(actor);
-                requireNotApplicant(actor, caseEntity);
+                requireNotParticipant(connection, actor, caseEntity);
             }
             new ErasureRepository(connection)
                     .markDecided(erasureId, State.DECLINED, actor.personId(), clock.instant(), Set.of());
@@ -177,7 +181,7 @@ public final class DefaultErasureService implements ErasureService {
             Erasure erasure = lockUndecided(connection, erasureId);
             CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
             APPROVAL.requireSecondPerson(actor, erasure.requestedBy());
-            requireNotApplicant(actor, caseEntity);
+            requireNotParticipant(connection, actor, caseEntity);
             CaseDataSubjects subjects = subjects(connection, caseEntity);
             subjects.require(erasure.person());
             List<CaseEntity> affected =
@@ -196,8 +200,8 @@ public final class DefaultErasureService implements ErasureService {
                 .orElseThrow(() -> new NotFound("erasure", erasureId)));
     }
 
-    private static void requireNotApplicant(Actor actor, CaseEntity caseEntity) {
-        if (caseEntity.applicant().equals(actor.personId())) {
+    private static void requireNotParticipant(Connection connection, Actor actor, CaseEntity caseEntity) {
+        if (new PartyRepository(connection).findParticipants(caseEntity).contains(actor.personId())) {
             throw new NotPermitted("erasure.own-case", Map.of());
         }
     }
@@ -235,12 +239,12 @@ public final class DefaultErasureService implements ErasureService {
                 erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id)));
     }
 
-    private static void requireCanRequest(Actor actor, CaseEntity caseEntity, String person) {
-        boolean own = caseEntity.applicant().equals(actor.personId());
-        if (own && person.equals(actor.personId())) {
+    private static void requireCanRequest(Connection connection, Actor actor, CaseEntity caseEntity, String person) {
+        Optional<String> own = new PartyRepository(connection).findSubjectId(caseEntity, actor.personId());
+        if (own.equals(Optional.of(person))) {
             return;
         }
-        if (own) {
+        if (own.isPresent()) {
             throw new NotPermitted("erasure.own-case", Map.of());
         }
         APPROVAL.requireRole(actor);

@@ -2,11 +2,13 @@ package org.chancery.engine.erasure;
 
 import java.sql.Connection;
 import java.util.Collection;
+import java.util.Optional;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ErasureService.Erasure;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -22,8 +24,10 @@ final class ErasureEventRecorder {
     static final String ERASED = "erased";
 
     private final CaseEventRecorder transitions;
+    private final CaseEntity caseEntity;
 
     ErasureEventRecorder(Connection connection, CaseEntity caseEntity) {
+        this.caseEntity = caseEntity;
         transitions = new CaseEventRecorder(connection, caseEntity.rootId());
     }
 
@@ -41,8 +45,12 @@ final class ErasureEventRecorder {
                 .with("role", (withdrawal ? requesterRole(erasure) : Role.DATA_OFFICER).name()));
     }
 
-    private static Role requesterRole(Erasure requested) {
-        return requested.person().equals(requested.requestedBy()) ? Role.APPLICANT : Role.DATA_OFFICER;
+    private Role requesterRole(Erasure requested) {
+        return new PartyRepository(transitions.connection())
+                        .findSubjectId(caseEntity, requested.requestedBy())
+                        .equals(Optional.of(requested.person()))
+                ? Role.APPLICANT
+                : Role.DATA_OFFICER;
     }
 
     void recordConfirmation(Erasure erasure, String by, Collection<String> keys) {

@@ -93,6 +93,11 @@ public record FormSchema(String id, List<FormField> fields) {
     }
 
     public static FormSchema parse(String schema) throws MalformedException {
+        return parse(schema, Map.of());
+    }
+
+    /** @param parties by form key, the party that fills in the form and is the default subject of what it enters */
+    public static FormSchema parse(String schema, Map<String, String> parties) throws MalformedException {
         JsonNode root;
         try {
             root = JSON.readTree(schema);
@@ -109,7 +114,8 @@ public record FormSchema(String id, List<FormField> fields) {
         if (id.isEmpty()) {
             throw new MalformedException("form.no-id", "");
         }
-        List<FormField> fields = parseFields(root.path("components"), List.of());
+        List<FormField> fields =
+                parseFields(root.path("components"), List.of(), parties.getOrDefault(id, FormField.APPLICANT));
         Set<String> keys = new HashSet<>();
         for (FormField field : fields) {
             if (!keys.add(field.key())) {
@@ -138,7 +144,8 @@ public record FormSchema(String id, List<FormField> fields) {
         }
     }
 
-    private static List<FormField> parseFields(JsonNode components, List<JsonNode> groups) throws MalformedException {
+    private static List<FormField> parseFields(JsonNode components, List<JsonNode> groups, String author)
+            throws MalformedException {
         if (!components.isArray() && !components.isMissingNode()) {
             throw new MalformedException("form.components", "");
         }
@@ -152,16 +159,16 @@ public record FormSchema(String id, List<FormField> fields) {
                     throw new MalformedException(
                             "form.group-path", component.path("path").asText());
                 }
-                fields.addAll(parseFields(component.path("components"), path));
+                fields.addAll(parseFields(component.path("components"), path, author));
             } else if (!STATIC.contains(type)) {
-                fields.add(parseField(type, component, path));
+                fields.add(parseField(type, component, path, author));
             }
         }
         return fields;
     }
 
     /** @param path the enclosing groups and the component itself */
-    private static FormField parseField(String type, JsonNode component, List<JsonNode> path)
+    private static FormField parseField(String type, JsonNode component, List<JsonNode> path, String author)
             throws MalformedException {
         FormField.Kind kind = parseKind(type, component);
         String key =
@@ -187,9 +194,12 @@ public record FormSchema(String id, List<FormField> fields) {
         if (title && privacy.equals("personal")) {
             throw new MalformedException("form.personal-title", key);
         }
-        List<FormField> items =
-                kind == FormField.Kind.LIST ? parseFields(component.path("components"), List.of()) : List.of();
-        String subject = parseSubject(key, kind, privacy, properties, items);
+        List<FormField> items = kind == FormField.Kind.LIST
+                ? parseFields(component.path("components"), List.of(), FormField.APPLICANT)
+                : List.of();
+        boolean readOnly = component.path("readonly").asBoolean(false)
+                || component.path("disabled").asBoolean(false);
+        String subject = parseSubject(key, kind, privacy, properties, items, readOnly ? FormField.APPLICANT : author);
         if (privacy.equals("public")) {
             requireAllPublic(items);
         }
@@ -199,8 +209,7 @@ public record FormSchema(String id, List<FormField> fields) {
                 component.path("label").asText(key),
                 privacy.equals("personal"),
                 subject,
-                component.path("readonly").asBoolean(false)
-                        || component.path("disabled").asBoolean(false),
+                readOnly,
                 title,
                 properties.path("result").asBoolean(false),
                 check,
@@ -259,9 +268,14 @@ public record FormSchema(String id, List<FormField> fields) {
 
     /** Returns the field's data subject. Inside a list, the list determines it. */
     private static String parseSubject(
-            String key, FormField.Kind kind, String privacy, JsonNode properties, List<FormField> items)
+            String key,
+            FormField.Kind kind,
+            String privacy,
+            JsonNode properties,
+            List<FormField> items,
+            String fallback)
             throws MalformedException {
-        String subject = properties.path("subject").asText(FormField.APPLICANT);
+        String subject = properties.path("subject").asText(fallback);
         if (properties.has("subject") && !privacy.equals("personal")) {
             throw new MalformedException("form.subject-of-public", key);
         }

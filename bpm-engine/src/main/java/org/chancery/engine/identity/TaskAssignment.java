@@ -46,17 +46,17 @@ public record TaskAssignment(Set<String> groups, Set<String> persons, Optional<S
 
     /**
      * Returns whether the actor works in a candidate department or, if there is none, is named by the task. A named
-     * person must also be the applicant stored in the case, because the engine's assignment comes from an untrusted
+     * person must also be the applicant or a party of the case, because the engine's assignment comes from an untrusted
      * variable.
      *
-     * @param applicant the person id of the case's applicant; empty if the task has no case
+     * @param participants the person ids of the case's applicant and parties; empty if the task has no case
      */
-    public boolean isCandidate(Actor actor, Optional<String> applicant) {
+    public boolean isCandidate(Actor actor, Set<String> participants) {
         if (!groups.isEmpty()) {
             return departments(actor).stream().anyMatch(groups::contains);
         }
         boolean named = persons.contains(actor.personId()) || isAssignedTo(actor);
-        return named && applicant.filter(actor.personId()::equals).isPresent();
+        return named && participants.contains(actor.personId());
     }
 
     public boolean isAssignedTo(Actor actor) {

@@ -3,6 +3,7 @@ package org.chancery.engine.inbox;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.InboxService.Row;
 import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.InboxService.Value;
@@ -32,8 +33,9 @@ final class IndexedTask {
     record Timing(Optional<Instant> due, Optional<Instant> atRisk, boolean paused, boolean suspended) {}
 
     final UserTaskService.Task task;
-    final Optional<String> applicant;
-    final int applicantHash;
+    /** The person ids of the case's applicant and parties. */
+    final Set<String> participants;
+
     final Map<String, Value> values;
 
     /** The searchable public texts, normalised by {@link TaskSearchQuery#normalized}, one per line. */
@@ -52,13 +54,12 @@ final class IndexedTask {
 
     IndexedTask(
             UserTaskService.Task task,
-            Optional<String> applicant,
+            Set<String> participants,
             Timing times,
             Map<String, Value> values,
             String texts) {
         this.task = task;
-        this.applicant = applicant;
-        this.applicantHash = applicant.orElse("").hashCode();
+        this.participants = participants;
         this.values = values;
         this.texts = texts;
         this.due = times.due();

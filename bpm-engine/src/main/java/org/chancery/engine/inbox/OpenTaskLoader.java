@@ -77,8 +77,12 @@ final class OpenTaskLoader {
             found.forEach(one -> assignees.put(one.task().id(), one.task().assignee()));
             Map<String, TaskAssignment> assignments = new TaskAssignmentRepository(connection).findAll(assignees);
             Map<String, Map<String, String>> variables = loadVariables(connection, found);
-            found.forEach(one ->
-                    segments.add(toSegment(one, assignments.get(one.task().id()), variables)));
+            Map<String, Set<String>> participants = loadParticipants(connection, found);
+            found.forEach(one -> segments.add(toSegment(
+                    one,
+                    assignments.get(one.task().id()),
+                    variables,
+                    participants.get(one.task().caseNumber()))));
         }
         return segments;
     }
@@ -124,6 +128,22 @@ final class OpenTaskLoader {
         return text(row, column).intern();
     }
 
+    /** Loads the person ids of the applicant and the parties, by case number. */
+    private static Map<String, Set<String>> loadParticipants(Connection connection, List<TaskRow> found) {
+        Map<String, Set<String>> persons = new HashMap<>();
+        found.forEach(one -> persons.put(
+                one.task().caseNumber(), new HashSet<>(one.applicant().stream().toList())));
+        if (!persons.isEmpty()) {
+            Jdbc.query(
+                    connection,
+                    "select CASE_NUMBER_, PERSON_ID_ from CH_PARTY where PERSON_ID_ is not null and CASE_NUMBER_ in "
+                            + placeholders(persons.keySet()),
+                    row -> persons.get(row.getString(1)).add(row.getString(2)),
+                    persons.keySet().toArray());
+        }
+        return persons;
+    }
+
     /** Loads the variables used by columns and search, by process instance and name. */
     private Map<String, Map<String, String>> loadVariables(Connection connection, List<TaskRow> found) {
         Set<String> scopes = new HashSet<>();
@@ -158,7 +178,10 @@ final class OpenTaskLoader {
     }
 
     private TaskIndexSegment toSegment(
-            TaskRow found, TaskAssignment assignment, Map<String, Map<String, String>> variables) {
+            TaskRow found,
+            TaskAssignment assignment,
+            Map<String, Map<String, String>> variables,
+            Set<String> participants) {
         UserTaskService.Task task = withGroup(found.task(), assignment.group().intern());
         Map<String, String> caseVariables = variables.getOrDefault(found.root(), Map.of());
         Map<String, String> taskVariables = variables.getOrDefault(found.instance(), Map.of());
@@ -190,7 +213,7 @@ final class OpenTaskLoader {
                         task.element(),
                         found.jurisdiction(),
                         jurisdiction),
-                List.of(new IndexedTask(task, found.applicant(), times, Map.copyOf(values), texts)));
+                List.of(new IndexedTask(task, Set.copyOf(participants), times, Map.copyOf(values), texts)));
     }
 
     private static UserTaskService.Task withGroup(UserTaskService.Task task, String group) {

@@ -25,7 +25,7 @@ final class TaskChangeSet {
                         tasks.add(task);
                     }
                 }
-                case "CH_CASE", "CH_FIELD" -> cases.add((String) image.key()[0]);
+                case "CH_CASE", "CH_FIELD", "CH_PARTY" -> cases.add((String) image.key()[0]);
                 case "CH_ERASURE" -> erasures.add((String) image.key()[0]);
                 default -> {}
             }

@@ -24,7 +24,7 @@ final class TaskIndexSegment {
 
     private final SegmentKey key;
     private final List<IndexedTask> tasks;
-    private volatile int[] applicants;
+    private volatile int[] participants;
     private volatile int[] tokens;
     private volatile String texts;
     private volatile Set<String> ids;
@@ -51,13 +51,15 @@ final class TaskIndexSegment {
         return ids;
     }
 
-    /** Returns {@code false} only if the person is the applicant of none of the cases. */
-    boolean mayHaveApplicant(String personId) {
-        if (applicants == null) {
-            applicants =
-                    tasks.stream().mapToInt(indexed -> indexed.applicantHash).toArray();
+    /** Returns {@code false} only if the person is the applicant or a party of none of the cases. */
+    boolean mayHaveParticipant(String personId) {
+        if (participants == null) {
+            participants = tasks.stream()
+                    .flatMap(indexed -> indexed.participants.stream())
+                    .mapToInt(String::hashCode)
+                    .toArray();
         }
-        return contains(applicants, personId.hashCode());
+        return contains(participants, personId.hashCode());
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.chancery.engine.inbox;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,23 +15,23 @@ import org.chancery.engine.task.ActorAuthority;
 
 /**
  * Selects the open tasks that a user may work on, using the same {@link ActorAuthority} as the guards. It checks once
- * per segment, and per task only if the applicant is the user or a person they substitute for.
+ * per segment, and per task only if the applicant or a party is the user or a person they substitute for.
  */
 record TaskVisibilityFilter(ActorAuthority authority) {
 
     List<VisibleSegment> filter(List<TaskIndexSegment> segments) {
         Set<String> persons =
                 authority.workScopes().stream().map(WorkScope::personId).collect(Collectors.toSet());
-        Predicate<IndexedTask> isOwnCase = indexed -> persons.contains(indexed.applicant.orElse(""));
+        Predicate<IndexedTask> isOwnCase = indexed -> !Collections.disjoint(persons, indexed.participants);
         List<VisibleSegment> visible = new ArrayList<>();
         for (TaskIndexSegment segment : segments) {
             SegmentKey key = segment.key();
-            Optional<WorkScope> defaultWorkScope = findWorkScope(key, Optional.empty());
+            Optional<WorkScope> defaultWorkScope = findWorkScope(key, Set.of());
             // Being the applicant can exclude a user from a department's task, but never grants access to one.
             if (defaultWorkScope.isEmpty() && !key.assignment().groups().isEmpty()) {
                 continue;
             }
-            if (persons.stream().noneMatch(segment::mayHaveApplicant)) {
+            if (persons.stream().noneMatch(segment::mayHaveParticipant)) {
                 defaultWorkScope.ifPresent(workScope -> visible.add(toVisible(segment, workScope)));
                 continue;
             }
@@ -39,7 +40,7 @@ record TaskVisibilityFilter(ActorAuthority authority) {
             defaultWorkScope.ifPresent(
                     workScope -> visible.add(toVisible(new TaskIndexSegment(key, byOwnCase.get(false)), workScope)));
             for (IndexedTask indexed : byOwnCase.get(true)) {
-                findWorkScope(key, indexed.applicant)
+                findWorkScope(key, indexed.participants)
                         .ifPresent(workScope ->
                                 visible.add(toVisible(new TaskIndexSegment(key, List.of(indexed)), workScope)));
             }
@@ -48,11 +49,11 @@ record TaskVisibilityFilter(ActorAuthority authority) {
         return visible;
     }
 
-    private Optional<WorkScope> findWorkScope(SegmentKey key, Optional<String> applicant) {
+    private Optional<WorkScope> findWorkScope(SegmentKey key, Set<String> participants) {
         return authority
                 .workScopesFor(
                         key.assignment(),
-                        applicant,
+                        participants,
                         workScope -> workScope.covers(key.service(), key::recordedJurisdiction))
                 .stream()
                 .findFirst();

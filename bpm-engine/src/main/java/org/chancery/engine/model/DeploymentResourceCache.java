@@ -96,7 +96,7 @@ public final class DeploymentResourceCache {
         return forms.computeIfAbsent(definitionId + "/" + formKey, key -> {
             String deploymentId = repository.getProcessDefinition(definitionId).getDeploymentId();
             return formText(deploymentId, formKey)
-                    .map(DeploymentResourceCache::parseForm)
+                    .map(text -> parseForm(text, process(definitionId).formParties()))
                     .orElseThrow(() -> new EngineException.NotFound("form", formKey));
         });
     }
@@ -115,13 +115,13 @@ public final class DeploymentResourceCache {
     /** Finds a form schema by key or, for older Modeler references, by file name. */
     Optional<String> formText(String deploymentId, String formKey) {
         Optional<String> byFile = text(deploymentId, formKey + ".form");
-        if (byFile.isPresent() && parseForm(byFile.get()).id().equals(formKey)) {
+        if (byFile.isPresent() && parseForm(byFile.get(), Map.of()).id().equals(formKey)) {
             return byFile;
         }
         return files(deploymentId).entrySet().stream()
                 .filter(file -> file.getKey().endsWith(".form"))
                 .map(file -> new String(file.getValue(), StandardCharsets.UTF_8))
-                .filter(schema -> parseForm(schema).id().equals(formKey))
+                .filter(schema -> parseForm(schema, Map.of()).id().equals(formKey))
                 .findFirst()
                 .or(() -> byFile);
     }
@@ -233,9 +233,9 @@ public final class DeploymentResourceCache {
         }
     }
 
-    private static FormSchema parseForm(String text) {
+    private static FormSchema parseForm(String text, Map<String, String> parties) {
         try {
-            return FormSchema.parse(text);
+            return FormSchema.parse(text, parties);
         } catch (FormSchema.MalformedException e) {
             throw new EngineException.Failed("deployed form cannot be read: " + e.getMessage(), e);
         }

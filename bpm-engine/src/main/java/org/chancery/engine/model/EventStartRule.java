@@ -41,7 +41,9 @@ final class EventStartRule implements ModelRule {
         boolean applicantTask = BpmnDom.walk(process)
                 .flatMap(task -> BpmnDom.extension(task, "assignee").stream())
                 .anyMatch(assignee -> assignee.strip().equals(TaskAssignmentRule.APPLICANT));
-        if (applicantTask || BpmnDom.formKey(start.element()).isPresent()) {
+        if (applicantTask
+                || BpmnDom.walk(process).anyMatch(property -> BpmnDom.isProperty(property, PartyRule.PARTY))
+                || BpmnDom.formKey(start.element()).isPresent()) {
             return Optional.of("model.start-applicant");
         }
         return start.definition("timer").stream()

@@ -2,6 +2,7 @@ package org.chancery.engine.model;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ public final class ModelRuleChecker {
             new ClassNameRule(),
             new ExpressionRule(),
             new TaskAssignmentRule(),
+            new PartyRule(),
             new SeparationRule(),
             new FlowIdRequiredRule(),
             new ReservedNameRule(),
@@ -92,6 +94,7 @@ public final class ModelRuleChecker {
         Map<String, FormSchema> forms = new TreeMap<>();
         Set<String> personal = new HashSet<>();
         DataSubjectConsistencyCheck subjects = new DataSubjectConsistencyCheck();
+        List<String> formFiles = new ArrayList<>();
         new TreeMap<>(resources).forEach((name, content) -> {
             if (content.length > MAX_FILE_BYTES) {
                 findings.add(new Finding(name, "", "model.too-large", Map.of("max", MAX_FILE_BYTES)));
@@ -105,7 +108,7 @@ public final class ModelRuleChecker {
             switch (suffix(name)) {
                 case "bpmn" -> readModel(name, content, processes, findings);
                 case "dmn" -> readModel(name, content, decisions, findings);
-                case "form" -> readForm(name, content, forms, personal, subjects, findings);
+                case "form" -> formFiles.add(name);
                 case "properties" -> findings.addAll(TextResourceParser.check(name, content));
                 default -> {
                     if (!ModelFiles.isMetadata(name) && !ModelFiles.isDeclaration(name)) {
@@ -114,6 +117,10 @@ public final class ModelRuleChecker {
                 }
             }
         });
+        // A form's default subject depends on the task that uses it, so forms are read last.
+        Map<String, String> parties = PartyRule.formParties(PartyRule.elements(processes));
+        formFiles.forEach(name -> readForm(name, resources.get(name), parties, forms, personal, subjects, findings));
+        findings.sort(Comparator.comparing(Finding::resource));
         return new ParsedDeployment(processes, decisions, forms, personal, handlerNames, isDeployed);
     }
 
@@ -134,12 +141,13 @@ public final class ModelRuleChecker {
     private void readForm(
             String name,
             byte[] content,
+            Map<String, String> parties,
             Map<String, FormSchema> forms,
             Set<String> personal,
             DataSubjectConsistencyCheck subjects,
             List<Finding> findings) {
         try {
-            FormSchema form = FormSchema.parse(new String(content, StandardCharsets.UTF_8));
+            FormSchema form = FormSchema.parse(new String(content, StandardCharsets.UTF_8), parties);
             if (forms.put(form.id(), form) != null) {
                 findings.add(new Finding(name, "", "model.form-twice", Map.of("key", form.id())));
             }

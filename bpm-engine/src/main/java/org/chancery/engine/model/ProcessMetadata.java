@@ -27,7 +27,9 @@ import org.w3c.dom.Element;
  *
  * @param startForm the key of the applicant's start form
  * @param taskForms the form key by user task id, in file order
- * @param taskGroups the candidate groups by user task id; empty for the applicant's tasks
+ * @param taskGroups the candidate groups by user task id; empty for the tasks of the applicant and of parties
+ * @param taskParties the party's name by the id of each of its tasks
+ * @param formParties the party's name by the key of each of its forms
  * @param opensDocuments by user task id, whether the task grants access to the applicant's documents, if declared
  * @param names the element names by id
  * @param steps the flow nodes by id, in file order
@@ -48,6 +50,8 @@ public record ProcessMetadata(
         Optional<String> startForm,
         Map<String, String> taskForms,
         Map<String, Set<String>> taskGroups,
+        Map<String, String> taskParties,
+        Map<String, String> formParties,
         Map<String, Boolean> opensDocuments,
         Map<String, String> names,
         Map<String, ModelStep> steps,
@@ -118,6 +122,7 @@ public record ProcessMetadata(
     static ProcessMetadata of(ModelFile file, String processKey) {
         Map<String, String> taskForms = new LinkedHashMap<>();
         Map<String, Set<String>> taskGroups = new LinkedHashMap<>();
+        Map<String, String> taskParties = new LinkedHashMap<>();
         Map<String, Boolean> opensDocuments = new LinkedHashMap<>();
         Map<String, String> names = new LinkedHashMap<>();
         List<Flow> flows = new ArrayList<>();
@@ -154,6 +159,7 @@ public record ProcessMetadata(
             } else if (BpmnDom.is(element, "userTask")) {
                 BpmnDom.formKey(element).ifPresent(form -> taskForms.put(element.getAttribute("id"), form));
                 taskGroups.put(element.getAttribute("id"), candidateGroups(element));
+                PartyRule.of(element).ifPresent(party -> taskParties.put(element.getAttribute("id"), party));
                 BpmnDom.property(element, OPENS_DOCUMENTS)
                         .ifPresent(value -> opensDocuments.put(element.getAttribute("id"), value.equals("true")));
             } else if (BpmnDom.is(element, "startEvent") && element.getParentNode() == process && start.isEmpty()) {
@@ -169,6 +175,8 @@ public record ProcessMetadata(
                 start,
                 taskForms,
                 taskGroups,
+                taskParties,
+                PartyRule.formParties(BpmnDom.walk(process)),
                 opensDocuments,
                 names,
                 steps,

@@ -79,12 +79,13 @@ public final class SeparationRule implements ModelRule {
     /** Returns whether an identified person performs the step for the office: a group's task or an external task. */
     static boolean isStaffTask(Element element) {
         return BpmnDom.is(element, "userTask")
-                ? !isApplicantTask(element)
+                ? BpmnDom.extension(element, "candidateGroups").isPresent()
                 : isTask(element) && BpmnDom.extension(element, "type").equals(Optional.of("external"));
     }
 
     private static boolean isApplicantTask(Element element) {
         return BpmnDom.is(element, "userTask")
-                && BpmnDom.extension(element, "candidateGroups").isEmpty();
+                && BpmnDom.extension(element, "candidateGroups").isEmpty()
+                && PartyRule.of(element).isEmpty();
     }
 }

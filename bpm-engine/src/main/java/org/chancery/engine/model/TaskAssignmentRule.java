@@ -12,7 +12,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 
-/** Requires every user task to have a form and to be assigned to one department or the applicant. */
+/** Requires every user task to have a form and to be assigned to one department, the applicant or a party. */
 final class TaskAssignmentRule implements ModelRule.ElementRule {
 
     static final String APPLICANT = "${applicant}";
@@ -44,7 +44,7 @@ final class TaskAssignmentRule implements ModelRule.ElementRule {
         if (!others.isEmpty()) {
             return others.stream();
         }
-        if (persons.isEmpty() && groups.isEmpty()) {
+        if (persons.isEmpty() && groups.isEmpty() && PartyRule.of(task).isEmpty()) {
             return Stream.of(finding(file, task, "model.no-group", Map.of()));
         }
         if (groups.isPresent() && !GROUP.matcher(groups.get().strip()).matches()) {

@@ -22,6 +22,7 @@ import org.chancery.engine.InboxService;
 import org.chancery.engine.LoginService;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.OrganisationService;
+import org.chancery.engine.PartyService;
 import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
@@ -40,6 +41,7 @@ import org.chancery.engine.cases.CaseParseListener;
 import org.chancery.engine.cases.CaseStarter;
 import org.chancery.engine.cases.DefaultCaseCertificationService;
 import org.chancery.engine.cases.DefaultCaseService;
+import org.chancery.engine.cases.DefaultPartyService;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cases.ServiceTaskDelegate;
 import org.chancery.engine.cases.SuspendedStartFilter;
@@ -93,6 +95,7 @@ import org.chancery.engine.routing.CrossShardDocumentService;
 import org.chancery.engine.routing.CrossShardErasureService;
 import org.chancery.engine.routing.CrossShardInboxService;
 import org.chancery.engine.routing.CrossShardLoginService;
+import org.chancery.engine.routing.CrossShardPartyService;
 import org.chancery.engine.routing.CrossShardProcessAdminService;
 import org.chancery.engine.routing.CrossShardSlaService;
 import org.chancery.engine.routing.CrossShardUserTaskService;
@@ -320,6 +323,11 @@ public final class EngineBootstrap {
         services.register(ModelService.class, models);
         services.register(CaseService.class, cases, CrossShardCaseService.class);
         services.register(UserTaskService.class, tasks, CrossShardUserTaskService.class);
+        services.register(
+                PartyService.class,
+                new DefaultPartyService(
+                        transactions, rights, models.files(), engine.getTaskService(), keys, ledger, decryptor),
+                CrossShardPartyService.class);
         services.register(CaseCertificationService.class, certifications, CrossShardCaseCertificationService.class);
         services.register(ErasureService.class, erasures, CrossShardErasureService.class);
         services.register(RestorationService.class, new DefaultRestorationService(transactions));

@@ -12,6 +12,7 @@ import org.chancery.engine.NotificationService.Kind;
 import org.chancery.engine.notification.NotificationRepository.NotifiedState;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
@@ -43,6 +44,12 @@ record CaseNotificationListener(String caseNumber, boolean submitted, InstantSou
                 default -> paused.isPresent() ? Optional.empty() : officeDueDate(file, now);
             };
             notifications.add(file, last.next(kind, file, paused), now, due);
+            if (kind == Kind.DECIDED || kind == Kind.CLOSED) {
+                new PartyRepository(connection)
+                        .findJoined(caseNumber)
+                        .values()
+                        .forEach(party -> notifications.addForParty(file, party, kind, now, Optional.empty()));
+            }
         });
     }
 

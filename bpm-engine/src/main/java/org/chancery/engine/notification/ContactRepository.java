@@ -8,6 +8,7 @@ import org.chancery.engine.NotificationService.Contact;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -17,6 +18,9 @@ import org.chancery.ledger.SubjectKeyStore;
  * {@link ContactVerification} is stored the same way, without a row in this table.
  */
 record ContactRepository(Connection connection) {
+
+    /** A case that stores the addresses of a person, who is its applicant or a party. */
+    record AddressCase(CaseEntity file, String person) {}
 
     private static final String VERIFICATION_SUFFIX = "-offered";
 
@@ -29,30 +33,31 @@ record ContactRepository(Connection connection) {
     /** Returns the contacts that can be decrypted; none after the applicant is erased. */
     List<Contact> findByApplicant(String applicant, SubjectKeyStore keys) {
         return findRows(applicant).stream()
-                .flatMap(contactRow -> decrypt(contactRow.caseNumber(), fieldName(contactRow.channel()), keys)
+                .flatMap(contactRow -> decrypt(
+                        contactRow.caseNumber(),
+                        fieldName(contactRow.caseNumber(), applicant, contactRow.channel()),
+                        keys)
                         .map(address -> new Contact(contactRow.channel(), address, contactRow.language()))
                         .stream())
                 .toList();
     }
 
-    /** @param file the applicant's oldest case */
-    Optional<ContactVerification> findVerification(CaseEntity file, String channel, SubjectKeyStore keys) {
-        return decrypt(file.number(), fieldName(channel + VERIFICATION_SUFFIX), keys)
+    Optional<ContactVerification> findVerification(AddressCase in, String channel, SubjectKeyStore keys) {
+        return decrypt(
+                        in.file().number(),
+                        fieldName(in.file().number(), in.person(), channel + VERIFICATION_SUFFIX),
+                        keys)
                 .map(serialized -> ContactVerification.parse(channel, serialized));
     }
 
-    void put(CaseEntity file, ContactVerification verification, SubjectKeyStore keys) {
-        encrypt(
-                file,
-                fieldName(verification.contact().channel() + VERIFICATION_SUFFIX),
-                verification.serialize(),
-                keys);
+    void put(AddressCase in, ContactVerification verification, SubjectKeyStore keys) {
+        encrypt(in, verification.contact().channel() + VERIFICATION_SUFFIX, verification.serialize(), keys);
     }
 
-    /** @param file a case of the applicant, whose subject key must exist */
-    void put(CaseEntity file, Contact contact, SubjectKeyStore keys) {
-        encrypt(file, fieldName(contact.channel()), contact.address(), keys);
-        Object[] values = {contact.language(), file.number(), file.applicant(), contact.channel()};
+    /** The person's subject key must exist. */
+    void put(AddressCase in, Contact contact, SubjectKeyStore keys) {
+        encrypt(in, contact.channel(), contact.address(), keys);
+        Object[] values = {contact.language(), in.file().number(), in.person(), contact.channel()};
         String update = "update CH_CONTACT set LANGUAGE_ = ?, CASE_NUMBER_ = ? where APPLICANT_ = ? and CHANNEL_ = ?";
         if (Jdbc.update(connection, update, values) == 0) {
             Jdbc.update(
@@ -79,11 +84,14 @@ record ContactRepository(Connection connection) {
                 .flatMap(PersonalFieldRepository.Decrypted::value);
     }
 
-    private void encrypt(CaseEntity file, String field, String value, SubjectKeyStore keys) {
-        String applicant = file.applicant();
-        byte[] key =
-                new CaseKeyProvider(keys).requireExisting(List.of(applicant)).get(applicant);
-        new PersonalFieldRepository(connection, keys).put(file.number(), field, applicant, key, value);
+    private void encrypt(AddressCase in, String channel, String value, SubjectKeyStore keys) {
+        String number = in.file().number();
+        String subject = new PartyRepository(connection)
+                .findSubjectId(in.file(), in.person())
+                .orElseThrow();
+        byte[] key = new CaseKeyProvider(keys).requireExisting(List.of(subject)).get(subject);
+        new PersonalFieldRepository(connection, keys)
+                .put(number, fieldName(number, in.person(), channel), subject, key, value);
     }
 
     private List<ContactRow> findRows(String applicant) {
@@ -94,7 +102,8 @@ record ContactRepository(Connection connection) {
                 applicant);
     }
 
-    private static String fieldName(String channel) {
-        return channel + NotificationService.ADDRESS_FIELD;
+    private String fieldName(String caseNumber, String person, String channel) {
+        Optional<String> party = new PartyRepository(connection).findName(caseNumber, person);
+        return party.map(name -> name + ".").orElse("") + channel + NotificationService.ADDRESS_FIELD;
     }
 }

@@ -93,8 +93,11 @@ public interface CrossShardNotificationService extends NotificationService, Cros
                 .filter(name -> shards().replicas()
                         .require(name)
                         .read(rows -> !new CaseRepository(rows)
-                                .findByApplicant(actor.personId())
-                                .isEmpty()))
+                                        .findByApplicant(actor.personId())
+                                        .isEmpty()
+                                || !new CaseRepository(rows)
+                                        .findByParty(actor.personId())
+                                        .isEmpty()))
                 .map(name -> serviceOf(shards().engine(name)))
                 .toList();
     }

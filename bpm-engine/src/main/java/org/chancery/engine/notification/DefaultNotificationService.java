@@ -20,6 +20,7 @@ import org.chancery.engine.NotificationChannel;
 import org.chancery.engine.NotificationChannel.Outcome;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.notification.ContactRepository.AddressCase;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseKeyProvider;
@@ -141,16 +142,19 @@ public record DefaultNotificationService(
         });
     }
 
-    private void activateContact(Connection connection, CaseEntity oldestCase, Contact contact) {
+    private void activateContact(Connection connection, AddressCase oldestCase, Contact contact) {
         new ContactRepository(connection).put(oldestCase, contact, keys);
         NotificationRepository notifications = new NotificationRepository(connection);
-        for (CaseEntity file : new CaseRepository(connection).findByApplicant(oldestCase.applicant())) {
+        for (CaseEntity file : new CaseRepository(connection).findByApplicant(oldestCase.person())) {
             if (file.endedAt().isEmpty()) { // sends the latest state and the notices since
                 IntStream.range(
                                 Math.max(
                                         1,
                                         notifications.findLatest(file.number()).number()),
                                 notifications.nextNumber(file))
+                        .filter(number -> notifications
+                                .findRecipient(file.number(), number)
+                                .equals(oldestCase.person()))
                         .forEach(number -> new NotificationOutboxRepository(connection)
                                 .enqueue(file.number(), number, contact.channel(), clock.instant()));
             }
@@ -159,25 +163,29 @@ public record DefaultNotificationService(
     }
 
     /** Serialises a person's concurrent requests by locking their oldest case, which stores their addresses. */
-    private <T> T withApplicantLock(Actor actor, BiFunction<Connection, CaseEntity, T> work) {
-        CaseEntity oldestCase = transactions
+    private <T> T withApplicantLock(Actor actor, BiFunction<Connection, AddressCase, T> work) {
+        AddressCase oldestCase = transactions
                 .run(connection -> findOldestCase(connection, actor))
                 .orElseThrow(() -> new NotPermitted("notification.no-case", Map.of()));
         new CaseKeyProvider(keys).getOrCreate(List.of(actor.personId()));
         return runAs(actor, connection -> {
-            new NotificationRepository(connection).lockCase(oldestCase.number());
+            new NotificationRepository(connection).lockCase(oldestCase.file().number());
             return work.apply(connection, oldestCase);
         });
     }
 
-    private static Optional<CaseEntity> findOldestCase(Connection connection, Actor actor) {
-        return new CaseRepository(connection)
-                .findByApplicant(actor.personId()).stream()
-                        .min(Comparator.comparing(CaseEntity::startedAt).thenComparing(CaseEntity::number));
+    /** Prefers the person's own applications to the cases that they have joined. */
+    private static Optional<AddressCase> findOldestCase(Connection connection, Actor actor) {
+        CaseRepository cases = new CaseRepository(connection);
+        List<CaseEntity> own = cases.findByApplicant(actor.personId());
+        return (own.isEmpty() ? cases.findByParty(actor.personId()) : own)
+                .stream()
+                        .min(Comparator.comparing(CaseEntity::startedAt).thenComparing(CaseEntity::number))
+                        .map(file -> new AddressCase(file, actor.personId()));
     }
 
     private Optional<ContactVerification> findValidVerification(
-            Connection connection, CaseEntity oldestCase, String channel) {
+            Connection connection, AddressCase oldestCase, String channel) {
         return new ContactRepository(connection)
                 .findVerification(oldestCase, channel, keys)
                 .filter(verification -> verification.isValid(clock.instant()));
@@ -201,8 +209,9 @@ public record DefaultNotificationService(
     public void unsubscribe(Actor actor, String channel) {
         runAs(actor, connection -> {
             ContactRepository contacts = new ContactRepository(connection);
-            Optional<CaseEntity> oldestCase = findOldestCase(connection, actor);
-            oldestCase.ifPresent(file -> new NotificationRepository(connection).lockCase(file.number()));
+            Optional<AddressCase> oldestCase = findOldestCase(connection, actor);
+            oldestCase.ifPresent(in ->
+                    new NotificationRepository(connection).lockCase(in.file().number()));
             Optional<ContactVerification> verification =
                     oldestCase.flatMap(file -> findValidVerification(connection, file, channel));
             verification.ifPresent(open -> contacts.put(oldestCase.orElseThrow(), open.invalidate(), keys));

@@ -41,11 +41,12 @@ record NotificationRepository(Connection connection) {
         }
     }
 
-    /** Ignores notices, which report no state. */
+    /** Ignores notices, which report no state, and the parties' notifications. */
     NotifiedState findLatest(String caseNumber) {
         return Jdbc.first(
                         connection,
                         "select * from CH_NOTIFICATION where CASE_NUMBER_ = ? and TEXT_EN_ is null"
+                                + " and APPLICANT_ = (select c.APPLICANT_ from CH_CASE c where c.NUMBER_ = CASE_NUMBER_)"
                                 + " order by NUMBER_ desc fetch first 1 rows only",
                         row -> new NotifiedState(
                                 row.getInt("NUMBER_"),
@@ -95,7 +96,7 @@ record NotificationRepository(Connection connection) {
                 due,
                 due.filter(date ->
                         state.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
-        enqueue(file, number, at);
+        enqueue(file, file.applicant(), number, at);
     }
 
     /** Adds and enqueues a notice. The deadline of the previous notification stays monitored. */
@@ -113,7 +114,28 @@ record NotificationRepository(Connection connection) {
                 at,
                 texts.get("zh-CN"),
                 texts.get("en"));
-        enqueue(file, number, at);
+        enqueue(file, file.applicant(), number, at);
+    }
+
+    void addForParty(CaseEntity file, String personId, Kind kind, Instant at, Optional<Instant> due) {
+        int number = nextNumber(file);
+        Jdbc.update(
+                connection,
+                "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, DUE_AT_)"
+                        + " values (?, ?, ?, ?, ?, ?, ?)",
+                file.number(),
+                number,
+                personId,
+                kind,
+                file.status(),
+                at,
+                due);
+        enqueue(file, personId, number, at);
+    }
+
+    String findRecipient(String caseNumber, int number) {
+        String sql = "select APPLICANT_ from CH_NOTIFICATION where CASE_NUMBER_ = ? and NUMBER_ = ?";
+        return Jdbc.strings(connection, sql, caseNumber, number).getFirst();
     }
 
     int nextNumber(CaseEntity file) {
@@ -125,8 +147,8 @@ record NotificationRepository(Connection connection) {
                 .getFirst();
     }
 
-    private void enqueue(CaseEntity file, int number, Instant at) {
-        for (String channel : new ContactRepository(connection).channels(file.applicant())) {
+    private void enqueue(CaseEntity file, String recipient, int number, Instant at) {
+        for (String channel : new ContactRepository(connection).channels(recipient)) {
             new NotificationOutboxRepository(connection).enqueue(file.number(), number, channel, at);
         }
     }

@@ -1,7 +1,10 @@
 package org.chancery.engine.notification;
 
+import java.sql.Connection;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.NotificationChannel;
@@ -9,6 +12,7 @@ import org.chancery.engine.NotificationService;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
@@ -16,7 +20,7 @@ import org.operaton.bpm.engine.impl.context.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notifies applicants of changes to their cases. */
+/** Notifies applicants and parties of changes to their cases. */
 public final class NotificationsModule implements ServiceExtension, CaseExtension, TemplateExtension {
 
     private static final Logger LOG = LoggerFactory.getLogger(NotificationsModule.class);
@@ -55,6 +59,12 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
     public void onCaseChanged(String caseNumber, InstantSource clock) {
         Context.getCommandContext()
                 .registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock));
+    }
+
+    @Override
+    public void onPartyTask(
+            Connection connection, CaseEntity subject, String personId, Instant at, Optional<Instant> due) {
+        new NotificationRepository(connection).addForParty(subject, personId, NotificationService.Kind.TASK, at, due);
     }
 
     /** Copies the applicant's addresses to the new case's shard if it has none. */

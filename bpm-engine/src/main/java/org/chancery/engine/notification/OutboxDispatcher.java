@@ -25,6 +25,7 @@ import org.chancery.engine.notification.NotificationOutboxRepository.Item;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 import org.slf4j.Logger;
@@ -133,17 +134,21 @@ public final class OutboxDispatcher implements Runnable {
     private boolean isSubscribed(Connection connection, Item item) {
         CaseEntity file =
                 new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
-        List<String> channels = new ContactRepository(connection).channels(file.applicant());
-        return channels.contains(channel.name()) && !keys.isErased(file.applicant());
+        String recipient = new NotificationRepository(connection).findRecipient(item.caseNumber(), item.number());
+        return new ContactRepository(connection).channels(recipient).contains(channel.name())
+                && !keys.isErased(recipient)
+                && new PartyRepository(connection)
+                        .findSubjectId(file, recipient)
+                        .filter(keys::isErased)
+                        .isEmpty();
     }
 
     /** Builds the message; empty if no address can be decrypted. */
     private Optional<Envelope> buildMessage(Connection connection, Item item) {
         CaseNotification notification = new NotificationRepository(connection).get(item.caseNumber(), item.number());
-        CaseEntity file =
-                new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
+        String recipient = new NotificationRepository(connection).findRecipient(item.caseNumber(), item.number());
         return new ContactRepository(connection)
-                .findByApplicant(file.applicant(), keys).stream()
+                .findByApplicant(recipient, keys).stream()
                         .filter(contact -> contact.channel().equals(channel.name()))
                         .findFirst()
                         .map(to -> new Envelope(

@@ -1,6 +1,7 @@
 package org.chancery.engine.persistence;
 
 import java.sql.Connection;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,11 @@ public interface CaseExtension extends EngineModule {
     /** Called while a case's root process instance ends, whether it completed or was cancelled. */
     default void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {}
 
-    /** Called on the applicant's node after the submission has committed, also if it was a retry. Must not throw. */
+    /** Called when a task is assigned to a party. The case is locked. */
+    default void onPartyTask(
+            Connection connection, CaseEntity subject, String personId, Instant at, Optional<Instant> due) {}
+
+    /** Called on the user's node after they have applied or joined as a party, also if it was a retry. Must not throw. */
     default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
 
     /**

@@ -23,6 +23,7 @@ public record CaseRepository(Connection connection) {
     private static final int MAX_SCANNED_AT_ONCE = 5_000;
 
     private static final int MAX_JURISDICTION_LENGTH = 64;
+    private static final String JOINED_BY = "NUMBER_ in (select CASE_NUMBER_ from CH_PARTY where PERSON_ID_ = ?)";
 
     public void insert(CaseEntity caseEntity) {
         Jdbc.update(
@@ -90,6 +91,11 @@ public record CaseRepository(Connection connection) {
         Jdbc.update(connection, "update CH_CASE set STATUS_ = ?, ENDED_AT_ = ? where NUMBER_ = ?", status, at, number);
     }
 
+    /** Locks the case's row until the transaction ends. */
+    public void lock(String number) {
+        Jdbc.strings(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", number);
+    }
+
     public Optional<CaseEntity> findByNumber(String number) {
         return findOne("NUMBER_ = ?", number);
     }
@@ -121,6 +127,11 @@ public record CaseRepository(Connection connection) {
     public List<CaseEntity> findVisibleTo(Actor actor, List<WorkScope> scopes, String query, int offset, int limit) {
         List<Object> values = new ArrayList<>(List.of(actor.personId()));
         StringBuilder conditions = new StringBuilder();
+        // Without this rare condition, a citizen's query uses the index of applicants.
+        if (Jdbc.exists(connection, "select 1 from CH_PARTY where PERSON_ID_ = ?", actor.personId())) {
+            conditions.append(" or c." + JOINED_BY);
+            values.add(actor.personId());
+        }
         if (actor.hasRole(Actor.Role.CITY_OPERATOR)) {
             conditions.append(" or c.APPLICANT_ = ?");
             values.add(Actor.TWIN.personId());
@@ -156,6 +167,11 @@ public record CaseRepository(Connection connection) {
     /** Returns all cases of an applicant, in no particular order. */
     public List<CaseEntity> findByApplicant(String applicant) {
         return Jdbc.query(connection, "select * from CH_CASE where APPLICANT_ = ?", CaseRepository::mapRow, applicant);
+    }
+
+    /** Returns all cases that a person has joined as a party, in no particular order. */
+    public List<CaseEntity> findByParty(String personId) {
+        return Jdbc.query(connection, "select * from CH_CASE where " + JOINED_BY, CaseRepository::mapRow, personId);
     }
 
     /** Returns the number of the applicant's oldest case with a personal field about them, a document or a comment. */

@@ -11,13 +11,18 @@ public final class ScenarioActors {
 
     static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
 
+    static final String PARTY = "party:";
+
     private ScenarioActors() {}
 
     /**
      * @param name a group name, which equals or starts with an organisation code; {@code amr#2} is a second member, for
-     *     separation of duties; {@code public} is the applicant
+     *     separation of duties; {@code public} is the applicant, and {@code party:buyer} a party
      */
     public static Actor named(String name) {
+        if (name.startsWith(PARTY)) {
+            return new Actor("p-" + name.replace(':', '.'), APPLICANT.organisation(), APPLICANT.roles(), Set.of());
+        }
         return name.equals(APPLICANT.organisation()) ? APPLICANT : member(name, Set.of(Role.CLERK));
     }
 

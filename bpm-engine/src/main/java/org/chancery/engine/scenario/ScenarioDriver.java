@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -14,6 +15,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.PartyService;
 import org.chancery.engine.SlaService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.form.FormField;
@@ -135,6 +137,21 @@ public final class ScenarioDriver {
                 ScenarioValueCodec.toFormValues(
                         parseFields(tasks.open(actor, task.id()).form()), values));
         jobs.runUntilIdle();
+    }
+
+    /** Passes the applicant's invitation to the party, who accepts it. */
+    void join(String party) {
+        PartyService parties = environment.service(PartyService.class);
+        Map<String, String> invitations = new TreeMap<>();
+        parties.list(ScenarioActors.APPLICANT, currentCase().number())
+                .forEach(one -> one.invitation().ifPresent(invitation -> invitations.put(one.name(), invitation)));
+        if (!invitations.containsKey(party)) {
+            throw new ScenarioStepException("scenario.one-of", "word", party, "words", invitations.keySet());
+        }
+        parties.join(
+                ScenarioActors.named(ScenarioActors.PARTY + party),
+                currentCase().number(),
+                invitations.get(party));
     }
 
     /** Attaches a file that holds the text after {@code %PDF-}, so that it is accepted as a PDF. */

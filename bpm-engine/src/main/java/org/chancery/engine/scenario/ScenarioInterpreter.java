@@ -99,6 +99,8 @@ public final class ScenarioInterpreter {
             case SUBMITS -> driver.submit(line.argument(0).isEmpty() ? service : line.argument(0), values);
             case ANSWERS_USUAL -> driver.complete(applicant, line.argument(0), withDefaults(line));
             case ANSWERS -> driver.complete(applicant, line.argument(0), values);
+            case PARTY_JOINS -> driver.join(line.argument(0));
+            case PARTY_DOES -> driver.complete(ScenarioActors.PARTY + line.argument(0), line.argument(1), values);
             case DOES -> driver.complete(line.argument(0), line.argument(1), values);
             case APPLICANT_ATTACHES -> driver.attach(applicant, line.argument(0), line.argument(1));
             case ATTACHES -> driver.attach(line.argument(0), line.argument(1), line.argument(2));

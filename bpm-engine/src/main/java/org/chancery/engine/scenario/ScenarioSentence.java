@@ -17,6 +17,8 @@ enum ScenarioSentence implements SentenceSyntax {
             "the applicant does <step> as usual|the applicant does <step> as usual but",
             "申请人照常办理 <环节>|申请人照常办理 <环节> ，但"),
     ANSWERS("the applicant does <step>", "申请人办理 <环节>"),
+    PARTY_JOINS("party <party> joins", "当事人 <当事人> 加入办件"),
+    PARTY_DOES("party <party> does <step>", "当事人 <当事人> 办理 <环节>"),
     DOES("<group> does <step>", "<部门> 办理 <环节>"),
     APPLICANT_ATTACHES("the applicant attaches <file> with <text>", "申请人上传 <文件> 内容为 <文字>"),
     ATTACHES("<group> attaches <file> with <text>", "<部门> 上传 <文件> 内容为 <文字>"),
@@ -77,7 +79,7 @@ enum ScenarioSentence implements SentenceSyntax {
     @Override
     public boolean takesValues() {
         return switch (this) {
-            case USUAL, SUBMITS, SUBMITS_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE -> true;
+            case USUAL, SUBMITS, SUBMITS_USUAL, ANSWERS, ANSWERS_USUAL, PARTY_DOES, DOES, WORKS, MESSAGE -> true;
             case APPLICATION_REJECTED, STEP_REJECTED -> true;
             default -> false;
         };

@@ -15,6 +15,7 @@ import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService.AllowedActions;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.sla.SlaClockRepository.StoredClock;
 import org.chancery.engine.task.ActorAuthority;
@@ -24,15 +25,17 @@ import org.chancery.engine.task.ActorAuthority;
  * use it, so the UI offers exactly the allowed actions.
  *
  * @param groups the groups in which the user's position lets them work on this case
- * @param applicant person id
+ * @param participants the person ids of the applicant and the parties
  */
-record SlaPermissions(Actor actor, Set<String> groups, String applicant, Optional<StoredClock> stored, Instant now) {
+record SlaPermissions(
+        Actor actor, Set<String> groups, Set<String> participants, Optional<StoredClock> stored, Instant now) {
 
     static SlaPermissions of(
             Connection connection, Actor actor, CaseEntity caseEntity, Optional<StoredClock> stored, Instant now) {
         WorkScope scope = ActorAuthority.of(actor).own();
         Set<String> groups = scope.covers(caseEntity, new CaseRepository(connection)) ? scope.groups() : Set.of();
-        return new SlaPermissions(actor, groups, caseEntity.applicant(), stored, now);
+        return new SlaPermissions(
+                actor, groups, new PartyRepository(connection).findParticipants(caseEntity), stored, now);
     }
 
     AllowedActions allowedActions() {
@@ -78,7 +81,7 @@ record SlaPermissions(Actor actor, Set<String> groups, String applicant, Optiona
         String office = history().policy().office();
         boolean isStaff = actor.hasAnyRole(Role.CLERK, Role.SUPERVISOR);
         return isStaff && groups.contains(office)
-                ? rejectUnless(!actor.personId().equals(applicant), "clock.own-case")
+                ? rejectUnless(!participants.contains(actor.personId()), "clock.own-case")
                 : Optional.of(new NotPermitted("clock.other-office", Map.of("group", office)));
     }
 

@@ -17,6 +17,7 @@ import org.chancery.engine.SlaService.WaitState.Reason;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PartyRepository;
 import org.operaton.bpm.engine.impl.persistence.entity.SuspensionState;
 
 /** Determines what a running case is waiting for, from its tokens and the department's queue. */
@@ -39,7 +40,15 @@ record WaitStateReader(
                 .or(() -> tasks.stream().min(Comparator.comparing(OpenStep::reason)))
                 .or(() -> findStep("ACT_RU_EXT_TASK", "ACT_ID_", Reason.SYSTEM, caseEntity))
                 .orElse(new OpenStep("", Reason.SYSTEM, caseEntity.definitionId(), "", "", Optional.empty()));
-        Reason reason = isSuspended(caseEntity) ? Reason.SUSPENDED : open.reason();
+        String party = open.reason() == Reason.APPLICANT
+                ? files.process(open.definitionId()).taskParties().get(open.element())
+                : null;
+        String owner = party == null
+                ? caseEntity.applicant()
+                : new PartyRepository(connection)
+                        .findJoined(caseEntity.number())
+                        .get(party);
+        Reason reason = isSuspended(caseEntity) ? Reason.SUSPENDED : party == null ? open.reason() : Reason.PARTY;
         return () -> new WaitState(
                 reason,
                 open.definitionId(),
@@ -49,7 +58,7 @@ record WaitStateReader(
                 reason == Reason.QUEUE ? queuePosition.applyAsInt(open.id(), open.group()) : 0,
                 tasks.size() - (tasks.contains(open) ? 1 : 0),
                 open.due(),
-                actor.personId().equals(caseEntity.applicant()));
+                actor.personId().equals(owner));
     }
 
     private boolean isSuspended(CaseEntity caseEntity) {

@@ -18,6 +18,7 @@ import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.organisation.SubstitutionRepository;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.WorkScope;
 
 /**
@@ -79,37 +80,38 @@ public record ActorAuthority(Actor actor, WorkScope own, List<WorkScope> substit
      * department's task in their own case.
      */
     public List<WorkScope> workScopesFor(TaskAssignment assignment, Optional<CaseEntity> file) {
-        return workScopesFor(assignment, file.map(CaseEntity::applicant), workScope -> covers(workScope, file));
+        return workScopesFor(assignment, participants(file), workScope -> covers(workScope, file));
     }
 
     /**
      * A variant that needs neither the case entity nor a transaction.
      *
+     * @param participants the person ids of the case's applicant and parties
      * @param covers whether a work scope's services and jurisdictions include the case
      */
     public List<WorkScope> workScopesFor(
-            TaskAssignment assignment, Optional<String> applicant, Predicate<WorkScope> covers) {
+            TaskAssignment assignment, Set<String> participants, Predicate<WorkScope> covers) {
         if (assignment.groups().isEmpty()) {
-            return assignment.isCandidate(actor, applicant) ? List.of(own) : List.of();
+            return assignment.isCandidate(actor, participants) ? List.of(own) : List.of();
         }
-        if (applicant.equals(Optional.of(actor.personId()))) {
+        if (participants.contains(actor.personId())) {
             return List.of();
         }
         return workScopes().stream()
-                .filter(workScope -> qualifies(workScope, assignment, applicant, covers))
+                .filter(workScope -> qualifies(workScope, assignment, participants, covers))
                 .sorted(Comparator.comparing(
                         workScope -> !assignment.assignee().equals(Optional.of(workScope.personId()))))
                 .toList();
     }
 
     static boolean qualifies(WorkScope workScope, TaskAssignment assignment, Optional<CaseEntity> file) {
-        return qualifies(workScope, assignment, file.map(CaseEntity::applicant), any -> covers(any, file));
+        return qualifies(workScope, assignment, participants(file), any -> covers(any, file));
     }
 
     private static boolean qualifies(
-            WorkScope workScope, TaskAssignment assignment, Optional<String> applicant, Predicate<WorkScope> covers) {
+            WorkScope workScope, TaskAssignment assignment, Set<String> participants, Predicate<WorkScope> covers) {
         return !Collections.disjoint(workScope.groups(), assignment.groups())
-                && !applicant.equals(Optional.of(workScope.personId()))
+                && !participants.contains(workScope.personId())
                 && covers.test(workScope);
     }
 
@@ -118,7 +120,8 @@ public record ActorAuthority(Actor actor, WorkScope own, List<WorkScope> substit
                 .orElse(workScope.services().isEmpty());
     }
 
-    static boolean isApplicant(String personId, Optional<CaseEntity> file) {
-        return file.filter(found -> found.applicant().equals(personId)).isPresent();
+    static Set<String> participants(Optional<CaseEntity> file) {
+        return file.map(new PartyRepository(TaskAuthorizationSession.connection())::findParticipants)
+                .orElse(Set.of());
     }
 }

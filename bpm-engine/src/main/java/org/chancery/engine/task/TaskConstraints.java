@@ -12,11 +12,13 @@ import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
  *     processes
  * @param calledProcesses the keys of the called processes
  * @param responseTasks the ids of the applicant's tasks that respond to a correction notice
+ * @param parties the party's name by the id of each of its tasks
  */
 record TaskConstraints(
         Map<ProcessStepRef, Set<ProcessStepRef>> separatedSteps,
         Set<String> calledProcesses,
-        Set<String> responseTasks) {
+        Set<String> responseTasks,
+        Map<String, String> parties) {
 
     static final String PROPERTY = "chancery.duties";
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.gate.PublicFacts;
+import org.chancery.engine.model.PartyRule;
 import org.chancery.engine.model.SeparationRule;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.delegate.TaskListener;
@@ -33,6 +34,9 @@ public final class TaskGuardParseListener extends AbstractBpmnParseListener {
         TaskDefinition task = ((UserTaskActivityBehavior) activity.getActivityBehavior()).getTaskDefinition();
         task.addBuiltInTaskListener(TaskListener.EVENTNAME_ASSIGNMENT, guard);
         task.addBuiltInTaskListener(TaskListener.EVENTNAME_COMPLETE, guard);
+        if (!propertyValues(element, PartyRule.PARTY).isEmpty()) {
+            task.addBuiltInTaskListener(TaskListener.EVENTNAME_CREATE, new PartyTaskListener());
+        }
     }
 
     @Override
@@ -40,8 +44,10 @@ public final class TaskGuardParseListener extends AbstractBpmnParseListener {
         Map<ProcessStepRef, Set<ProcessStepRef>> separate = new HashMap<>();
         Set<String> calls = new HashSet<>();
         Set<String> responseTasks = new HashSet<>();
+        Map<String, String> parties = new HashMap<>();
         walk(process).forEach(element -> {
             String id = element.attribute("id");
+            propertyValues(element, PartyRule.PARTY).forEach(party -> parties.put(id, party));
             propertyValues(element, SeparationRule.SEPARATE_FROM).forEach(name -> {
                 ProcessStepRef own = new ProcessStepRef(definition.getKey(), id);
                 ProcessStepRef other = ProcessStepRef.parse(name, definition.getKey());
@@ -63,7 +69,7 @@ public final class TaskGuardParseListener extends AbstractBpmnParseListener {
                 .filter(step -> step.getActivityBehavior() instanceof ExternalTaskActivityBehavior)
                 .forEach(step ->
                         step.addBuiltInListener(ExecutionListener.EVENTNAME_END, new ExternalTaskGuard(step.getId())));
-        definition.setProperty(TaskConstraints.PROPERTY, new TaskConstraints(separate, calls, responseTasks));
+        definition.setProperty(TaskConstraints.PROPERTY, new TaskConstraints(separate, calls, responseTasks, parties));
     }
 
     private static Stream<ActivityImpl> allActivities(ScopeImpl scope) {

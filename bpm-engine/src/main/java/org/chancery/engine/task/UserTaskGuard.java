@@ -26,7 +26,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
  *   <li>Only the named person, or a member of the candidate department who acts for it within their jurisdictions, may
  *       claim a task. Only the assignee may complete, release or delegate it.
  *   <li>A substitute has the absent person's permissions, and the record identifies that person.
- *   <li>No one may decide on their own application or perform two separated steps.
+ *   <li>No one may decide on a case in which they are the applicant or a party, or perform two separated steps.
  *   <li>A supervisor of the group or an administrator may unassign the task or reassign it to an eligible person. This
  *       gives no right to complete it.
  *   <li>Completion requires an authenticated actor.
@@ -46,6 +46,9 @@ final class UserTaskGuard implements TaskListener {
     }
 
     private static void checkCompletion(TaskEntity task, Actor actor) {
+        if (actor.hasRole(Role.APPLICANT) && !TaskAssignment.departments(actor).isEmpty()) {
+            CaseLock.acquire(task.getExecution()); // a clerk who is also a citizen may be joining the case right now
+        }
         UserTaskPermissions permissions = UserTaskPermissions.of(task, actor);
         WorkScope workScope = Optional.ofNullable(
                         TaskAuthorizationSession.current().substitutions.get(task.getId()))
@@ -69,6 +72,9 @@ final class UserTaskGuard implements TaskListener {
         boolean created = change == null || isNew(task);
         if (created || before.equals(after)) {
             return; // assigned by the model while another task is being completed
+        }
+        if (PartyTaskListener.partyOf(task).isPresent() && !(before.isEmpty() && after.equals(actor.personId()))) {
+            throw new NotPermitted("task.party", Map.of());
         }
         boolean claims = after.equals(actor.personId());
         TaskAssignment assignment = assignmentOf(task);

@@ -38,7 +38,12 @@ public final class UserTaskPermissions {
         this.file = new CaseRepository(TaskAuthorizationSession.connection())
                 .findByRoot(task.getExecution().getRootProcessInstanceId());
         this.authority = ActorAuthority.of(actor);
-        this.workScopes = findAccessVeto(actor).isPresent() ? List.of() : authority.workScopesFor(assignment, file);
+        // The applicant and the parties must not do each other's tasks, whoever the engine's assignee is.
+        boolean foreign = assignment.groups().isEmpty()
+                && !file.flatMap(found -> PartyTaskListener.ownerOf(task, found))
+                        .equals(Optional.of(actor.personId()));
+        this.workScopes =
+                foreign || findAccessVeto(actor).isPresent() ? List.of() : authority.workScopesFor(assignment, file);
         this.separation = new SeparationOfDutiesCheck(task.getExecution());
     }
 
@@ -83,7 +88,7 @@ public final class UserTaskPermissions {
     }
 
     public boolean isOwnCase() {
-        return ActorAuthority.isApplicant(actor.personId(), file);
+        return ActorAuthority.participants(file).contains(actor.personId());
     }
 
     /**
@@ -115,7 +120,7 @@ public final class UserTaskPermissions {
         if (Collections.disjoint(TaskAssignment.departments(actor), assignment.groups())) {
             return new NotPermitted("task.other-department", Map.of("group", assignment.group()));
         }
-        if (ActorAuthority.isApplicant(actor.personId(), file)) {
+        if (ActorAuthority.participants(file).contains(actor.personId())) {
             return new NotPermitted("task.own-case", Map.of());
         }
         return Collections.disjoint(authority.own().groups(), assignment.groups())

@@ -101,7 +101,7 @@ class TaskIndexTest {
         IndexedTask open = new IndexedTask(
                 new UserTaskService.Task(
                         id, step, "d", step, id, "permit", title, "amr", Optional.empty(), created, due),
-                Optional.empty(),
+                Set.of(),
                 new IndexedTask.Timing(due, due.map(by -> by.minusSeconds(10)), random.nextInt(9) == 0, false),
                 Map.of("capital", Value.of("" + random.nextInt(100))),
                 title);

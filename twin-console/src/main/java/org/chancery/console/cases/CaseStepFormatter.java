@@ -39,6 +39,8 @@ record CaseStepFormatter(
             "assigned",
             "delegated",
             "stood-in",
+            "party-joined",
+            "invitation-replaced",
             "defects-notice",
             "incident",
             "incident-resolved",
@@ -92,6 +94,9 @@ record CaseStepFormatter(
                 switch (step.transition()) {
                     case "status" -> translate("status." + fact(step, "status"));
                     case "decision" -> formatRules(step);
+                    case "party-joined", "invitation-replaced" ->
+                        texts.partyName(
+                                definitionId, String.valueOf(step.details().get("party")), locale);
                     case "twin-read" -> String.valueOf(step.details().get("purpose"));
                     case "deviation-proposed", "deviation-recorded" ->
                         InterventionFormatter.formatReason(

@@ -66,6 +66,9 @@ record StepSectionWriter(
         if (application || step.attribute("assignee").equals("${applicant}")) {
             return messages.message("who.applicant");
         }
+        if (!step.property("party").isEmpty()) {
+            return messages.message("who.party", step.property("party"));
+        }
         if (!step.kind().equals("userTask") && !step.kind().equals("manualTask")) {
             return messages.message(step.attribute("type").equals("external") ? "who.worker" : "who.system");
         }

@@ -6,6 +6,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
@@ -15,8 +16,9 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.Erasure;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.PartyService;
 
-/** The section of the case page in which applicants request their erasure and see its status. */
+/** The section of the case page in which applicants and parties request their erasure and see its status. */
 public class ApplicantErasurePanel extends Section {
 
     private final transient Engine engine;
@@ -46,17 +48,29 @@ public class ApplicantErasurePanel extends Section {
                 .filter(one -> one.caseNumber().equals(number) && one.state() != State.DECLINED)
                 .toList();
         requests.forEach(one -> body.add(formatter.details(one, getLocale())));
-        if (requests.stream().noneMatch(one -> one.person().equals(actor.personId()))) {
+        String subject = subjectId(actor);
+        if (requests.stream().noneMatch(one -> one.person().equals(subject))) {
             NativeButton requestButton =
                     new ActionButton(getTranslation("erasure.own.ask"), this::requestErasure).plain();
-            body.add(new Paragraph(getTranslation("erasure.own.text")), requestButton);
+            body.add(
+                    new Paragraph(getTranslation(
+                            subject.equals(actor.personId()) ? "erasure.own.text" : "erasure.own.party")),
+                    requestButton);
         }
+    }
+
+    private String subjectId(Actor actor) {
+        return engine.service(PartyService.class).list(actor, caseNumber).stream()
+                .filter(party -> party.personId().equals(Optional.of(actor.personId())))
+                .map(PartyService.Party::subjectId)
+                .findFirst()
+                .orElse(actor.personId());
     }
 
     private void requestErasure() {
         Actor actor = CurrentUser.actor();
         try {
-            engine.erasures().request(actor, caseNumber, actor.personId(), LegalBasis.PERSON_REQUEST, false);
+            engine.erasures().request(actor, caseNumber, subjectId(actor), LegalBasis.PERSON_REQUEST, false);
             show(caseNumber);
         } catch (EngineException error) {
             body.addComponentAsFirst(errors.banner(error, getLocale()));

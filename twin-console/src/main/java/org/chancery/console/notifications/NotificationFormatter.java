@@ -38,7 +38,9 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
             Optional.ofNullable(modelTexts.get("status." + notification.status()))
                     .ifPresent(sentences::add);
         }
-        String dueKey = notification.kind() == Kind.ASKED ? "notification.by.you" : "notification.by.office";
+        String dueKey = Set.of(Kind.ASKED, Kind.TASK).contains(notification.kind())
+                ? "notification.by.you"
+                : "notification.by.office";
         notification
                 .due()
                 .ifPresent(due -> sentences.add(texts.getTranslation(dueKey, locale, time.dateTime(due, locale))));

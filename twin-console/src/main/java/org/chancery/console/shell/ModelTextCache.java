@@ -40,6 +40,11 @@ public final class ModelTextCache {
                 .or(() -> Optional.ofNullable(diagram(definitionId).names().get(element)));
     }
 
+    /** Returns the model's text {@code party.NAME}, or otherwise the name. */
+    public String partyName(String definitionId, String party, Locale locale) {
+        return get(definitionId, locale).getOrDefault("party." + party, party);
+    }
+
     /** Returns a sequence flow's source and target; empty if the process has no such flow. */
     Optional<BpmnElementNames.Flow> findFlow(String definitionId, String flow) {
         return Optional.ofNullable(diagram(definitionId).flows().get(flow));

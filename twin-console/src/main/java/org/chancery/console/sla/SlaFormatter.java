@@ -73,7 +73,8 @@ public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale lo
             at = message(waiting.others() == 1 ? "waiting.others.one" : "waiting.others", at, waiting.others());
         }
         Optional<String> by = waiting.due()
-                .filter(due -> waiting.reason() == WaitState.Reason.APPLICANT)
+                .filter(due ->
+                        waiting.reason() == WaitState.Reason.APPLICANT || waiting.reason() == WaitState.Reason.PARTY)
                 .map(due -> message("waiting.by", day(due)))
                 .or(() -> status.map(this::describeDeadline));
         return by.isPresent() ? message("waiting.both", at, by.get()) : message("waiting.alone", at);
@@ -85,6 +86,7 @@ public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale lo
             case SUSPENDED -> message("waiting.suspended");
             case STUCK -> step.isEmpty() ? message("waiting.stuck.unnamed") : message("waiting.stuck", step);
             case APPLICANT -> message(waiting.mine() ? "waiting.you" : "waiting.applicant", step);
+            case PARTY -> message(waiting.mine() ? "waiting.you" : "waiting.party", step);
             case IN_PROGRESS -> message("waiting.in-hand", step, office);
             case SYSTEM -> step.isEmpty() ? message("waiting.system.unnamed") : message("waiting.system", step);
             case QUEUE ->

@@ -39,16 +39,20 @@ public record InvitationService(
         return deliver(secret, byMail, locale);
     }
 
+    /** Returns the URL with which links start: the configured one, or else that of the current request. */
+    public String baseUrl() {
+        return consoleUrl.isEmpty()
+                ? ServletUriComponentsBuilder.fromCurrentContextPath().toUriString()
+                : consoleUrl;
+    }
+
     private InvitationResult deliver(AccountSecret secret, boolean byMail, Locale locale) {
         UserAccount account =
                 accounts.findByUsername(secret.username()).orElseThrow(() -> new EngineException.NotCurrent(null));
         if (account.access().isWorker()) {
             return new InvitationResult(UserSummary.of(account), "", false);
         }
-        String link = secret.invitationLink(
-                consoleUrl.isEmpty()
-                        ? ServletUriComponentsBuilder.fromCurrentContextPath().toUriString()
-                        : consoleUrl);
+        String link = secret.invitationLink(baseUrl());
         boolean mailed = mail.filter(channel -> byMail && !consoleUrl.isEmpty() && channel.accepts(account.username()))
                 .map(channel -> channel.sendText(
                         account.username(),

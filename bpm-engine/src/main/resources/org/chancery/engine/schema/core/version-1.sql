@@ -207,6 +207,16 @@ create table CH_STEP_PARTICIPANT (
     primary key (CASE_, PROCESS_, ELEMENT_, PERSON_ID_)
 );
 
+-- A party has a row once someone has joined, or its invitation has been replaced. The invitation is not stored.
+create table CH_PARTY (
+    CASE_NUMBER_ varchar(64) not null,
+    PARTY_ varchar(64) not null,
+    REPLACEMENTS_ bigint not null,
+    PERSON_ID_ varchar(64),
+    primary key (CASE_NUMBER_, PARTY_)
+);
+create index CH_PARTY_PERSON on CH_PARTY (PERSON_ID_);
+
 create table CH_CORRECTION_NOTICE (
     CASE_ varchar(64) not null,
     ROUND_ integer not null,
