@@ -1,5 +1,7 @@
 package org.chancery.processes;
 
+import org.chancery.processes.scenario.ScenarioEngineFixture;
+import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -20,7 +22,7 @@ import org.operaton.bpm.engine.impl.cfg.StandaloneInMemProcessEngineConfiguratio
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.task.Task;
 
-/** Runs our models on unmodified Operaton without our code; only the service task handlers are stubbed. */
+/** Runs our models on unmodified Operaton without our code; only the task templates are stubbed. */
 class PlainOperatonTest {
 
     private static final Date NEXT_YEAR = new Date(System.currentTimeMillis() + 365L * 86_400_000);
@@ -34,15 +36,16 @@ class PlainOperatonTest {
         Map<Object, Object> beans = new HashMap<>();
         Map.<String, Map<String, Object>>of(
                         "startLegalClock", DATES,
-                        "issue", Map.of(),
-                        "notify", Map.of(),
-                        "estCheck", Map.of(),
-                        "estStartClock", DATES,
-                        "estIssue", Map.of("licenceIssued", true),
-                        "estPackage", Map.of("allGranted", true, "closed", true))
+                        "issue", Map.of("licenceNumber", "000001"),
+"notify", Map.of(),
+"readDate", Map.of("checkedOn", LocalDate.of(2026, 11, 23)),
+"findEntry", Map.of(),
+"createEntry", Map.of(),
+"issueDocument", Map.of())
                 .forEach((name, results) -> beans.put(name, (JavaDelegate) at -> {
                     EXECUTED.add(at.getCurrentActivityId());
                     at.setVariables(results);
+if (at.getCurrentActivityId().equals("checkAddress")) { at.setVariables(Map.of("found", true, "firstNumber", 1, "lastNumber", 200)); }
                 }));
         StandaloneInMemProcessEngineConfiguration plain = new StandaloneInMemProcessEngineConfiguration();
         plain.setProcessEngineName("plain");
@@ -77,42 +80,14 @@ class PlainOperatonTest {
 
     @Test
     void startingABusinessRunsWithItsTablesAndConditions() {
-        Map<String, Object> facts = new HashMap<>(Map.of(
-                "preLicenceMissing",
-                false,
-                "supplementRounds",
-                0,
-                "taxpayerClass",
-                "small",
-                "riskScore",
-                10,
-                "staffClass",
-                "",
-                "capitalClass",
-                "",
-                "addressClass",
-                "",
-                "closed",
-                false));
-        Stream.of("representativeEligible", "identitiesConfirmed", "shareholderCodesValid", "nameFree", "addressKnown")
-                .forEach(fact -> facts.put(fact, true));
+        Map<String, Object> facts = new HashMap<>(ScenarioEngineFixture.defaultApplication());
+facts.put("staffExpected", 8);
         Map<String, Object> answers = new HashMap<>(Map.of("registrarDecision", "grant"));
         Stream.of("seal", "tax", "hrss", "nhsa", "hpf", "bank")
                 .forEach(step -> answers.put(step + "Outcome", "approve"));
 
         assertThat(run("est", facts, answers))
-                .containsExactlyInAnyOrder(
-                        "check",
-                        "startClock",
-                        "register",
-                        "issue",
-                        "seal",
-                        "tax",
-                        "hrss",
-                        "nhsa",
-                        "hpf",
-                        "bank",
-                        "package");
+                .containsSubsequence("checkAddress", "startClock", "register", "enterCompany", "issueLicence", "tellGranted").contains("seal", "tax", "hrss", "nhsa", "hpf", "bank").doesNotContain("reviewRefusal");
     }
 
     /**

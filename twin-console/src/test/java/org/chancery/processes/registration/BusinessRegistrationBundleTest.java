@@ -1,5 +1,8 @@
 package org.chancery.processes.registration;
 
+import org.chancery.engine.workbench.OfflineWorkbench;
+import org.chancery.engine.ModelFiles;
+import java.time.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,7 +27,6 @@ import org.chancery.engine.FieldValidator;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.model.ModelRuleChecker;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.CitizenId;
@@ -62,8 +64,8 @@ class BusinessRegistrationBundleTest {
 
     @Test
     void satisfiesEveryRuleForDeployments() {
-        assertThat(new ModelRuleChecker(bundle.handlers().keySet(), checks).check(bundle.resources(), key -> false))
-                .isEmpty();
+        try (OfflineWorkbench workbench = new OfflineWorkbench(Clock.systemUTC(), List.of(bundle), checks, List.of())) {
+assertThat(workbench.check(ModelFiles.read(bundle.resources())).errors()).isEmpty(); }
     }
 
     @Test

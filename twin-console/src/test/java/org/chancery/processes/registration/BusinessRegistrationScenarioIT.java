@@ -72,7 +72,7 @@ class BusinessRegistrationScenarioIT {
                                 "\"identitiesConfirmed\":")
                         .contains(
                                 "\"representative-ineligible\"", "\"riskScore\":", "\"capitalClass\":", "\"small-low\"")
-                        .doesNotContain("\"legalRepBarred\":", "\"legalRepAdult\":", "\"agentIdValid\":")
+                        .doesNotContain("\"legalRepBarred\":", "\"barredUntil\":")
                         .doesNotContain("LEGAL_REP_", "\"registeredCapital\":", "\"staffExpected\":")
                         .doesNotContain("\"companiesAtAddress\":", "\"monthlyInvoices\":", "\"maxAmount\":");
                 assertThat(branchElementIds())

@@ -13,7 +13,6 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
-import org.chancery.engine.ScenarioService.Part;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -58,12 +57,7 @@ class ShippedScenariosTest {
     @Test
     void businessRegistrationScenariosPassAndCoverEveryPath() throws IOException {
         ScenarioService.Report report = ScenarioEngineFixture.runShipped(engine, REGISTRATION_SERVICE);
-        assertThat(report.reached().forFile("est.bpmn").ids())
-                .containsExactlyElementsOf(
-                        report.reachable().forFile("est.bpmn").ids());
-        assertThat(report.reached().parts())
-                .contains(new Part("est-completeness.dmn", Part.Kind.RULE, "name-taken-first"))
-                .doesNotContain(new Part("est-invoice-quota.dmn", Part.Kind.RULE, "general-high"));
+        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
     }
 
     @Test
@@ -72,6 +66,9 @@ class ShippedScenariosTest {
                 .with(REGISTRATION_SERVICE.scenarios())
                 .with(Map.of("own.scenario", """
                 it is 2026-11-23 09:00
+                register streets contains 650102/示范路
+                    firstNumber = 1
+                    lastNumber = 200
                 the applicant files as usual
                 amr pauses the clock for INSPECTION
                 the applicant is told PAUSED
