@@ -260,7 +260,7 @@
             <configuration>
               <includes>
                 <include>org/chancery/console/*.class</include>
-                <include>org/chancery/processes/scenario/*.class</include>
+                <include>org/chancery/processes/*/*.class</include>
               </includes>
               <excludes>
                 <exclude>**/*IT*.class</exclude>
