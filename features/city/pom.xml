@@ -17,6 +17,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>registers-engine</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.jena</groupId>
       <artifactId>jena-arq</artifactId>
       <version>${jena.version}</version>

@@ -271,6 +271,7 @@ class PersonalRegisterTest {
                 .hasMessageContaining("register.personal");
         assertThatThrownBy(() -> registers.extract(REGISTRAR, BARRED, reference))
                 .hasMessageContaining("register.personal");
+        assertThatThrownBy(() -> registers.changes(Actor.TWIN, BARRED, "")).hasMessageContaining("register.personal");
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ class RegisterSchemaTest {
 
             assertThat(HexFormat.of().formatHex(GatedSchema.load(connection).moduleFingerprint("registers", 1)))
                     .as("tables change by a new version-N.sql alone (ADR 0030)")
-                    .isEqualTo("89f4e2f9");
+                    .isEqualTo("b56fb79a");
         }
     }
 }

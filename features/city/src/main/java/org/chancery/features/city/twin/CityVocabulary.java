@@ -94,7 +94,7 @@ public final class CityVocabulary {
     public static final String SPEED_LIMIT = "speedLimit";
 
     /**
-     * The address of a building or parcel, such as {@code 示范路88号}. For a company or licence, the address from its case.
+     * The address of a building or parcel, such as {@code 示范路88号}. For a company or licence, its registered address.
      */
     public static final String STREET_ADDRESS = "streetAddress";
     /** The height of a building, in metres. */

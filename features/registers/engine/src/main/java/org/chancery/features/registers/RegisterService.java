@@ -1,6 +1,7 @@
 package org.chancery.features.registers;
 
 import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.TWIN;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -24,6 +25,7 @@ public interface RegisterService {
     Actor ANONYMOUS = new Actor("(anonymous)", "public", Set.of(), Set.of());
 
     int PAGE_SIZE = 50;
+    int MAX_CHANGES = 500;
 
     /** Returns the registers that the user may read, by name. */
     @Permission(OBJECT)
@@ -67,6 +69,16 @@ public interface RegisterService {
      */
     @Permission(OBJECT)
     List<Entry> history(Actor actor, String register, String key, int before);
+
+    /**
+     * Returns the latest versions of up to {@link #MAX_CHANGES} entries that were written after a position, in no
+     * particular order. No write is missed, but a version may be repeated. The twin may follow open and closed
+     * registers, and receives no personal values.
+     *
+     * @param after the {@link Changes#position} of the previous call, on any node; empty for the first
+     */
+    @Permission(TWIN)
+    Changes changes(Actor actor, String register, String after);
 
     /** Returns whether a case holds the entry. */
     @Permission(OBJECT)
@@ -127,4 +139,7 @@ public interface RegisterService {
 
     /** @param next the position of the next page, if there is one */
     record Page(List<Entry> entries, Optional<String> next) {}
+
+    /** @param entries empty once the caller has seen every write */
+    record Changes(List<Entry> entries, String position) {}
 }

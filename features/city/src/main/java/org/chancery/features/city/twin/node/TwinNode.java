@@ -25,13 +25,14 @@ import org.chancery.features.city.twin.ingest.IngestPipeline;
 import org.chancery.features.city.twin.ngsi.NgsiContextBroker;
 import org.chancery.features.city.twin.projection.TwinJournalReplica;
 import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
-import org.chancery.features.city.twin.register.GrantImporter;
+import org.chancery.features.city.twin.register.RegisterImporter;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.features.city.twin.workers.CaseArtifactResolver;
 import org.chancery.features.city.twin.workers.CityJobHandlers;
 import org.chancery.features.city.twin.workers.TwinJobHandler;
 import org.chancery.features.city.twin.workers.TwinJobWorker;
 import org.chancery.features.city.twin.workers.TwinReadHandler;
+import org.chancery.features.registers.RegisterService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +61,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
 
     private TwinNode(TwinConfig config, Engine engine) {
         CityServices services = CityServices.of(engine);
+        RegisterService registers = engine.service(RegisterService.class);
         try {
             replica = register(TwinJournalReplica.start(
                     config,
@@ -69,7 +71,11 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
             TwinReadModel unfiltered = replica.readModel();
             artifacts = new CaseArtifactResolver(engine, unfiltered);
             graph = register(new JenaKnowledgeGraph(replica, readModel(Actor.TWIN)));
-            register(GrantImporter.start(services.cityCases()::grants, replica, unfiltered));
+            register(RegisterImporter.start(
+                    services.cityCases()::grants,
+                    (name, after) -> registers.changes(Actor.TWIN, name, after),
+                    replica,
+                    unfiltered));
             ingest = register(startIngest(config, services, replica));
             simulatedCity = startSimulation(config);
             ruleEngine = register(new AlertRuleEngine(config, engine, replica, unfiltered, graph));

@@ -2,7 +2,6 @@ package org.chancery.features.city.twin.register;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,31 +12,25 @@ import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /**
- * Maps a granted case to entities. A company registration ({@code companyName}, {@code creditCode}) yields the company
- * and its business licence, and each register number issued by a case yields a licence. All carry the case's
- * {@code address}, which {@link AddressResolver} resolves to a location.
+ * Maps each register number that a granted case issued to a licence, except the business licences that
+ * {@link CompanyImporter} shows. A licence carries the case's {@code address}, and its holder is the company with the
+ * case's {@code creditCode}.
  */
 record GrantEntityMapper(Grant grant) {
 
-    private static final String NAME = "companyName";
     private static final String CODE = "creditCode";
-    private static final String SCOPE = "scope";
     private static final String ADDRESS = "address";
 
-    static final Set<String> FACTS = Set.of(NAME, CODE, SCOPE, ADDRESS);
+    static final Set<String> FACTS = Set.of(CODE, ADDRESS);
 
     List<CityEntity> toEntities() {
-        List<CityEntity> entities = new ArrayList<>();
-        Optional<String> code = fact(CODE);
-        if (code.isPresent() && fact(NAME).isPresent()) {
-            entities.add(company(code.get()));
-            entities.add(licence("business", code.get()));
-        }
-        grant.issued().forEach((register, number) -> entities.add(licence(register, number)));
-        return entities;
+        return grant.issued().entrySet().stream()
+                .filter(issued -> !issued.getKey().equals(CompanyImporter.LICENCE_REGISTER))
+                .map(issued -> grantedLicence(issued.getKey(), issued.getValue()))
+                .toList();
     }
 
-    /** Finds the entities created from grants that have no location yet. */
+    /** Finds the imported entities that have no location yet. */
     static Stream<CityEntity> findUnlocated(CityState city) {
         return Stream.of(CityVocabulary.COMPANY, CityVocabulary.LICENCE)
                 .flatMap(type -> city.ofType(type).stream())
@@ -48,27 +41,24 @@ record GrantEntityMapper(Grant grant) {
                         .noneMatch(it.attributes()::containsKey));
     }
 
-    private CityEntity company(String code) {
-        String name = fact(NAME).orElseThrow();
-        CityEntity company = withAddress(CityEntity.of(CityVocabulary.COMPANY, urlEncode(code)))
-                .withName(name, name)
-                .withProperty(CityVocabulary.CREDIT_CODE, code);
-        return fact(SCOPE)
-                .map(scope -> company.withProperty(CityVocabulary.BUSINESS_SCOPE, scope))
-                .orElse(company);
+    static CityEntity company(String creditCode) {
+        return CityEntity.of(CityVocabulary.COMPANY, urlEncode(creditCode));
+    }
+
+    static CityEntity licence(String register, String key) {
+        return CityEntity.of(CityVocabulary.LICENCE, urlEncode(register) + ":" + urlEncode(key))
+                .withProperty(CityVocabulary.REGISTER, register);
     }
 
     /** Creates a licence without the case number, since access to the city does not imply access to every case. */
-    private CityEntity licence(String register, String number) {
-        CityEntity licence = withAddress(
-                        CityEntity.of(CityVocabulary.LICENCE, urlEncode(register) + ":" + urlEncode(number)))
+    private CityEntity grantedLicence(String register, String number) {
+        CityEntity licence = withAddress(licence(register, number))
                 .withName(number, number)
-                .withProperty(CityVocabulary.REGISTER, register)
                 .withProperty(CityVocabulary.GRANTED_UNDER, grant.service())
                 .withProperty(CityVocabulary.ISSUED_AT, grant.at().toString());
         return fact(CODE)
                 .map(code -> licence.withRelationship(
-                        CityVocabulary.HOLDER, List.of(CityVocabulary.id(CityVocabulary.COMPANY, urlEncode(code)))))
+                        CityVocabulary.HOLDER, List.of(company(code).id())))
                 .orElse(licence);
     }
 

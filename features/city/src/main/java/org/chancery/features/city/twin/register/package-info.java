@@ -1,2 +1,2 @@
-/** Imports the companies and licences from granted cases into the twin. */
+/** Imports the register of companies, and the licences of granted cases, into the twin. */
 package org.chancery.features.city.twin.register;

@@ -219,6 +219,7 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
         RowPlanner planner = planner(loads.connection(), register.get().declaration(), load.update(), load.id());
         int number = loads.findFirstBatch(load.id()).orElseThrow();
         List<Row> rows = loads.findBatch(load.id(), number);
+        long firstChange = planner.entries().reserveLoadChanges(rows.size());
         List<Map<String, Object>> published = new ArrayList<>();
         Report written = load.written();
         int publicBytes = 0;
@@ -235,7 +236,7 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
                 if (publicBytes > MAX_PUBLIC_BYTES || storedLength > MAX_STORED_LENGTH) {
                     break;
                 }
-                planner.entries().insert(register.get().declaration(), plan.latest(), entry);
+                planner.entries().insert(register.get().declaration(), plan.latest(), entry, firstChange + done);
                 published.add(item);
             }
             written = written.plus(plan.report());

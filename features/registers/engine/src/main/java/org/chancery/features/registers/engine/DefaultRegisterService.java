@@ -125,6 +125,24 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     }
 
     @Override
+    public Changes changes(Actor actor, String register, String after) {
+        return context.transactions().run(connection -> {
+            Declared declared = new DeclarationRepository(connection)
+                    .find(register)
+                    .orElseThrow(() -> new EngineException.NotFound("register", register));
+            requireNotPersonal(declared.declaration());
+            EntryRepository entries = new EntryRepository(connection, register);
+            EntryRepository.ChangedKeys changed = entries.findChanges(after, MAX_CHANGES);
+            return new Changes(
+                    changed.keys().stream()
+                            .distinct()
+                            .map(key -> toEntry(entries.findLatest(key).orElseThrow(), declared, actor))
+                            .toList(),
+                    changed.position());
+        });
+    }
+
+    @Override
     public boolean isHeld(Actor actor, String register, String key) {
         return read(
                 actor,

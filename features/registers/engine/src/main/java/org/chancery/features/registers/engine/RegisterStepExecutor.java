@@ -188,7 +188,7 @@ final class RegisterStepExecutor {
         task.values().forEach((field, variable) -> changes.put(field, context.read(variable)));
         task.personalValues().forEach((field, variable) -> changes.put(field, context.readPersonal(variable)));
         EntryVersion entry = factory.next(key, latest, change, changes, readDay());
-        entries.insert(declaration, latest, entry);
+        entries.insert(declaration, latest, entry, entries.reserveChange(key));
         BusinessTransition written = event("entry-written");
         entry.toPublic().forEach(written::with);
         record(written);

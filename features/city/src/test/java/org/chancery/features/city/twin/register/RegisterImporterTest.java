@@ -1,6 +1,7 @@
 package org.chancery.features.city.twin.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,12 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.chancery.engine.EngineException;
 import org.chancery.features.city.api.CityCaseService.Grant;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
@@ -21,6 +26,10 @@ import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinFixture;
 import org.chancery.features.city.twin.simulation.SyntheticCity;
+import org.chancery.features.registers.RegisterService;
+import org.chancery.features.registers.RegisterService.Change;
+import org.chancery.features.registers.RegisterService.Changes;
+import org.chancery.features.registers.RegisterService.Entry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,28 +40,46 @@ import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.Point;
 
-/** Companies and licences granted by cases appear in the twin. */
-class GrantImporterTest {
+/** The register of companies, and the licences that cases grant, appear in the twin. */
+class RegisterImporterTest {
 
     private static final Instant NOON = Instant.parse("2026-12-01T04:00:00Z");
     private static final String CODE = "91650102MA7ABCDE1X";
 
     private final List<Grant> grants = new ArrayList<>();
+    private final List<Entry> written = new ArrayList<>();
+    private boolean declared = true;
+    private int entriesRead;
 
     private TwinFixture twin;
-    private GrantImporter importer;
+    private RegisterImporter importer;
 
     @BeforeEach
     void start(@TempDir Path directory) {
         twin = TwinFixture.start(directory, Clock.fixed(NOON, ZoneOffset.UTC));
-        importer = new GrantImporter(
+        importer = newImporter(twin);
+    }
+
+    private RegisterImporter newImporter(TwinFixture node) {
+        return new RegisterImporter(
                 (since, facts, limit) -> grants.stream()
                         .filter(grant -> !grant.at().isBefore(since))
                         .sorted(Comparator.comparing(Grant::at))
                         .limit(limit)
                         .toList(),
-                twin.journal(),
-                twin.readModel());
+                this::changes,
+                node.journal(),
+                node.readModel());
+    }
+
+    private Changes changes(String register, String after) {
+        if (!declared || !register.equals("companies")) {
+            throw new EngineException.NotFound("register", register);
+        }
+        int from = after.isEmpty() ? 0 : Integer.parseInt(after);
+        int until = Math.min(written.size(), from + RegisterService.MAX_CHANGES);
+        entriesRead += until - from;
+        return new Changes(List.copyOf(written.subList(from, until)), String.valueOf(until));
     }
 
     @AfterEach
@@ -68,9 +95,10 @@ class GrantImporterTest {
                 .withName("磨坊巷4号", "4 Mill Lane")
                 .withLocation(location)));
         grants.add(new Grant(
-                "EST-1", "est", NOON, Map.of(), Map.of("companyName", "远山", "creditCode", CODE, "address", "磨坊巷4号")));
+                "EST-1", "est", NOON, Map.of("business", "B-7"), Map.of("creditCode", CODE, "address", "磨坊巷4号")));
+        write(CODE, false, Map.of("companyName", "远山", "address", "磨坊巷4号", "licenceNumber", "B-7"));
 
-        importer.importGrants();
+        importer.poll();
 
         CityState city = twin.readModel().now();
         CityEntity company =
@@ -78,8 +106,86 @@ class GrantImporterTest {
         assertThat(company.name("en")).isEqualTo("远山");
         assertThat(company.location()).contains(location);
         assertThat(city.ofType(CityVocabulary.LICENCE))
-                .extracting(it -> it.links(CityVocabulary.HOLDER))
-                .containsExactly(List.of(company.id()));
+                .extracting(it -> it.name("en"), it -> it.links(CityVocabulary.HOLDER))
+                .containsExactly(tuple("B-7", List.of(company.id())));
+    }
+
+    @Test
+    void changeKeepsWhatAnOperatorSetUntilTheCompanyMoves() {
+        Point pinned = new GeometryFactory().createPoint(new Coordinate(113, 28));
+        twin.describe(List.of(building("4", "The Mill", "磨坊巷4号"), building("5", "The Barn", "磨坊巷5号")));
+        write(CODE, false, Map.of("address", "磨坊巷4号", "scope", List.of("retail", "catering")));
+        importer.poll();
+        assertThat(company().value(CityVocabulary.BUSINESS_SCOPE)).contains("retail, catering");
+        twin.describe(List.of(company().withLocation(pinned).withProperty(CityVocabulary.SECTOR, "retail")));
+
+        write(CODE, false, Map.of("companyName", "近水", "address", "磨坊巷4号"));
+        importer.poll();
+        assertThat(company().name("en")).isEqualTo("近水");
+        assertThat(company().value(CityVocabulary.BUSINESS_SCOPE)).isEmpty();
+        assertThat(company().location()).contains(pinned);
+
+        writeCompany("磨坊巷5号");
+        importer.poll();
+        assertThat(company().location()).isEmpty();
+        assertThat(company().value(CityVocabulary.SECTOR)).contains("retail");
+        assertThat(List.of(
+                        company(),
+                        twin.readModel()
+                                .now()
+                                .ofType(CityVocabulary.LICENCE)
+                                .iterator()
+                                .next()))
+                .extracting(it -> it.links(CityVocabulary.IN_BUILDING))
+                .containsOnly(List.of(CityVocabulary.id(CityVocabulary.BUILDING, "5")));
+    }
+
+    @Test
+    void nextLeaderContinuesAndRemovesAClosedCompanyWithItsLicence(@TempDir Path directory) throws Exception {
+        writeCompany("磨坊巷4号");
+        importer.poll();
+        assertThat(twin.readModel().now().entities()).hasSize(2);
+        write(CODE, true, Map.of());
+
+        try (TwinFixture standby = twin.standby(directory);
+                RegisterImporter next = newImporter(standby)) {
+            standby.becomeLeader();
+            next.poll();
+
+            assertThat(standby.readModel().now().entities()).isEmpty();
+            assertThat(entriesRead).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void largeLoadIsReadInStepsAndOnlyALimitedNumberOfCompaniesIsKept() {
+        twin.describe(List.of(building("4", "The Mill", "磨坊巷4号")));
+        IntStream.range(0, 3_000).forEach(n -> write("far-" + n, false, Map.of("address", "nowhere")));
+        IntStream.range(0, 9_000).forEach(n -> write("near-" + n, false, Map.of("address", "磨坊巷4号")));
+        write("near-0", false, Map.of("companyName", "近水", "address", "磨坊巷4号"));
+
+        importer.poll();
+        assertThat(entriesRead).isEqualTo(5_000);
+        importer.poll();
+        importer.poll();
+
+        assertThat(entriesRead).isEqualTo(written.size());
+        assertThat(twin.readModel().now().ofType(CityVocabulary.LICENCE).size()).isEqualTo(10_000);
+        assertThat(twin.readModel().now().ofType(CityVocabulary.COMPANY))
+                .hasSize(10_000)
+                .anyMatch(it -> it.name("en").equals("近水"))
+                .filteredOn(it -> it.links(CityVocabulary.IN_BUILDING).isEmpty())
+                .hasSize(2_000);
+    }
+
+    @Test
+    void licencesAppearWhileNoRegisterOfCompaniesIsDeclared() {
+        declared = false;
+        grants.add(permit(1, NOON));
+
+        importer.poll();
+
+        assertThat(twin.readModel().now().entities()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -99,8 +205,8 @@ class GrantImporterTest {
                 building("east", "磨坊巷5号东楼", "磨坊巷5号"),
                 building("west", "磨坊巷5号西楼", "磨坊巷5号"),
                 CityEntity.of(CityVocabulary.PARCEL, "p").withProperty(CityVocabulary.STREET_ADDRESS, "磨坊巷4号")));
-        grants.add(company(address));
-        importer.importGrants();
+        writeCompany(address);
+        importer.poll();
 
         assertThat(company().links(CityVocabulary.IN_BUILDING))
                 .isEqualTo(
@@ -109,11 +215,10 @@ class GrantImporterTest {
 
     @Test
     void companyThatWasThereBeforeItsBuildingMovesIn() {
-        grants.add(company("磨坊巷4号"));
-        importer.importGrants();
-        grants.clear();
+        writeCompany("磨坊巷4号");
+        importer.poll();
         twin.describe(List.of(building("4", "The Mill", "磨坊巷4号")));
-        importer.importGrants();
+        importer.poll();
 
         assertThat(twin.readModel().now().entities())
                 .filteredOn(it ->
@@ -126,11 +231,12 @@ class GrantImporterTest {
     @Test
     void townHasEveryAddressThatRegistrationAccepts() throws IOException {
         List<String> library;
-        try (InputStream file = getClass().getResourceAsStream("/org/chancery/processes/est/demo-addresses.csv")) {
+        try (InputStream file =
+                getClass().getResourceAsStream("/org/chancery/packs/business-registration/demo/streets.csv")) {
             library = new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> Character.isDigit(line.charAt(0)))
-                    .map(line -> line.split(","))
+                    .map(line -> line.split("[/,]"))
                     .flatMap(row -> IntStream.rangeClosed(Integer.parseInt(row[2]), Integer.parseInt(row[3]))
                             .mapToObj(number -> row[1] + number + "号"))
                     .toList();
@@ -154,9 +260,14 @@ class GrantImporterTest {
                 .withProperty(CityVocabulary.STREET_ADDRESS, address);
     }
 
-    private static Grant company(String address) {
-        return new Grant(
-                "EST-1", "est", NOON, Map.of(), Map.of("companyName", "远山", "creditCode", CODE, "address", address));
+    private void writeCompany(String address) {
+        write(CODE, false, Map.of("companyName", "远山", "address", address));
+    }
+
+    private void write(String code, boolean closed, Map<String, Object> values) {
+        Change change = closed ? Change.CLOSE : Change.LOAD;
+        written.add(new Entry(
+                code, 1, LocalDate.EPOCH, closed, change, NOON, Optional.empty(), values, Set.of(), Set.of()));
     }
 
     private CityEntity company() {
@@ -168,10 +279,10 @@ class GrantImporterTest {
 
     @Test
     void noNameIsOneThatMeansSomethingElseInTheCityOrInNgsiLd() {
-        grants.add(new Grant(
-                "EST-1", "est", NOON, Map.of(), Map.of("companyName", "远山", "creditCode", CODE, "scope", "茶")));
+        write(CODE, false, Map.of("companyName", "远山", "scope", "茶"));
+        grants.add(permit(1, NOON));
 
-        importer.importGrants();
+        importer.poll();
 
         assertThat(twin.readModel().now().entities())
                 .flatMap(entity -> entity.attributes().keySet())
@@ -182,9 +293,9 @@ class GrantImporterTest {
     @Test
     void noneIsMissedHoweverManyCloseAtOnceOrHoweverLateOneShows() {
         IntStream.range(0, 450).forEach(n -> grants.add(permit(n, NOON)));
-        importer.importGrants();
+        importer.poll();
         grants.add(permit(450, NOON.minusSeconds(30)));
-        importer.importGrants();
+        importer.poll();
 
         assertThat(twin.readModel().now().ofType(CityVocabulary.LICENCE))
                 .hasSize(451)

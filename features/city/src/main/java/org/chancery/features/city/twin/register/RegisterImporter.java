@@ -18,15 +18,19 @@ import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
+import org.chancery.features.registers.RegisterService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Imports the results of granted cases into the twin. Runs on the leader and stores its progress in the journal. */
-public final class GrantImporter implements AutoCloseable {
+/**
+ * Imports the register of companies, and the licences of granted cases, into the twin. Runs on the leader and stores its
+ * progress in the journal.
+ */
+public final class RegisterImporter implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GrantImporter.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RegisterImporter.class);
 
-    private static final String COLLECTION = "registers";
+    static final String COLLECTION = "registers";
     private static final String WATERMARK_KEY = "reached";
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -37,6 +41,7 @@ public final class GrantImporter implements AutoCloseable {
 
     private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("twin-registrar");
     private final Source source;
+    private final CompanyImporter companies;
     private final TwinJournal journal;
     private final TwinReadModel readModel;
     private AddressResolver resolver = new AddressResolver(List.of());
@@ -46,24 +51,38 @@ public final class GrantImporter implements AutoCloseable {
         List<Grant> grants(Instant since, Set<String> facts, int limit);
     }
 
-    GrantImporter(Source source, TwinJournal journal, TwinReadModel readModel) {
+    /** See {@link RegisterService#changes}. */
+    public interface ChangeFeed {
+        RegisterService.Changes changes(String register, String after);
+    }
+
+    RegisterImporter(Source source, ChangeFeed feed, TwinJournal journal, TwinReadModel readModel) {
         this.source = source;
+        this.companies = new CompanyImporter(feed, journal, readModel);
         this.journal = journal;
         this.readModel = readModel;
     }
 
-    public static GrantImporter start(Source source, TwinJournal journal, TwinReadModel readModel) {
-        GrantImporter importer = new GrantImporter(source, journal, readModel);
-        importer.scheduler.scheduleWithFixedDelay(
-                importer::importGrants, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    public static RegisterImporter start(Source source, ChangeFeed feed, TwinJournal journal, TwinReadModel readModel) {
+        RegisterImporter importer = new RegisterImporter(source, feed, journal, readModel);
+        importer.scheduler.scheduleWithFixedDelay(importer::poll, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         return importer;
     }
 
-    void importGrants() {
+    void poll() {
         try {
             if (journal.isWritable()) {
                 refreshLocations();
+                companies.importChanges(resolver);
             }
+        } catch (RuntimeException e) {
+            LOG.warn("Companies could not be imported into the twin yet: {}", e.toString());
+        }
+        importGrants();
+    }
+
+    private void importGrants() {
+        try {
             Instant from = readModel
                     .document(COLLECTION, WATERMARK_KEY)
                     .map(watermark -> Instant.parse(watermark).minus(OVERLAP))
