@@ -13,12 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RegistrationCompletenessDecisionTest {
 
-    private static final List<String> FACTS = List.of(
-            "representativeEligible",
-            "identitiesConfirmed",
-            "nameFree",
-            "addressKnown",
-            "preLicenceMissing");
+    private static final List<String> FACTS =
+            List.of("representativeEligible", "identitiesConfirmed", "nameFree", "addressKnown", "preLicenceMissing");
 
     private static final Set<String> BAD_WHEN_TRUE = Set.of("preLicenceMissing");
 

@@ -1,16 +1,16 @@
 package org.chancery.processes;
 
-import org.chancery.processes.scenario.ScenarioEngineFixture;
-import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.chancery.processes.scenario.ScenarioEngineFixture;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
@@ -35,17 +35,26 @@ class PlainOperatonTest {
     static void start() {
         Map<Object, Object> beans = new HashMap<>();
         Map.<String, Map<String, Object>>of(
-                        "startLegalClock", DATES,
-                        "issue", Map.of("licenceNumber", "000001"),
-"notify", Map.of(),
-"readDate", Map.of("checkedOn", LocalDate.of(2026, 11, 23)),
-"findEntry", Map.of(),
-"createEntry", Map.of(),
-"issueDocument", Map.of())
+                        "startLegalClock",
+                        DATES,
+                        "issue",
+                        Map.of("licenceNumber", "000001"),
+                        "notify",
+                        Map.of(),
+                        "readDate",
+                        Map.of("checkedOn", LocalDate.of(2026, 11, 23)),
+                        "findEntry",
+                        Map.of(),
+                        "createEntry",
+                        Map.of(),
+                        "issueDocument",
+                        Map.of())
                 .forEach((name, results) -> beans.put(name, (JavaDelegate) at -> {
                     EXECUTED.add(at.getCurrentActivityId());
                     at.setVariables(results);
-if (at.getCurrentActivityId().equals("checkAddress")) { at.setVariables(Map.of("found", true, "firstNumber", 1, "lastNumber", 200)); }
+                    if (at.getCurrentActivityId().equals("checkAddress")) {
+                        at.setVariables(Map.of("found", true, "firstNumber", 1, "lastNumber", 200));
+                    }
                 }));
         StandaloneInMemProcessEngineConfiguration plain = new StandaloneInMemProcessEngineConfiguration();
         plain.setProcessEngineName("plain");
@@ -81,13 +90,16 @@ if (at.getCurrentActivityId().equals("checkAddress")) { at.setVariables(Map.of("
     @Test
     void startingABusinessRunsWithItsTablesAndConditions() {
         Map<String, Object> facts = new HashMap<>(ScenarioEngineFixture.defaultApplication());
-facts.put("staffExpected", 8);
+        facts.put("staffExpected", 8);
         Map<String, Object> answers = new HashMap<>(Map.of("registrarDecision", "grant"));
         Stream.of("seal", "tax", "hrss", "nhsa", "hpf", "bank")
                 .forEach(step -> answers.put(step + "Outcome", "approve"));
 
         assertThat(run("est", facts, answers))
-                .containsSubsequence("checkAddress", "startClock", "register", "enterCompany", "issueLicence", "tellGranted").contains("seal", "tax", "hrss", "nhsa", "hpf", "bank").doesNotContain("reviewRefusal");
+                .containsSubsequence(
+                        "checkAddress", "startClock", "register", "enterCompany", "issueLicence", "tellGranted")
+                .contains("seal", "tax", "hrss", "nhsa", "hpf", "bank")
+                .doesNotContain("reviewRefusal");
     }
 
     /**

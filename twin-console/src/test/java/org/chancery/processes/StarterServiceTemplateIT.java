@@ -71,7 +71,13 @@ class StarterServiceTemplateIT {
                         .noneMatch(found -> found.resource().endsWith(".bpmn"));
             }
             ModelFiles untimed = stall.with(
-                    Map.of("stall.bpmn", stall.texts().get("stall.bpmn").replaceFirst("(?s)\\$\\{startLegalClock}.*?</camunda:properties>", "\\${readDate}\"><bpmn:extensionElements><camunda:properties><camunda:property name=\"dateIn\" value=\"day\"/></camunda:properties>")));
+                    Map.of(
+                            "stall.bpmn",
+                            stall.texts()
+                                    .get("stall.bpmn")
+                                    .replaceFirst(
+                                            "(?s)\\$\\{startLegalClock}.*?</camunda:properties>",
+                                            "\\${readDate}\"><bpmn:extensionElements><camunda:properties><camunda:property name=\"dateIn\" value=\"day\"/></camunda:properties>")));
             assertThat(checks.check(ANALYST, untimed).errors())
                     .extracting(finding -> finding.code())
                     .containsExactly("service.no-clock");

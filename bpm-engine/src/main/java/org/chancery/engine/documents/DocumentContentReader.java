@@ -21,6 +21,7 @@ import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -37,19 +38,26 @@ public record DocumentContentReader(
     /**
      * Returns the case's newest document that is not withdrawn, verified against its commitment. Does not check access.
      *
-     * @param attachedBy {@code applicant} or an organisation's code; empty for anyone's document
+     * @param attachedBy {@code applicant}, a party's name or an organisation's code; empty for anyone's document
      * @return empty if there is none, or one of its subject keys is gone
      */
     public Optional<Attachment> findNewest(Connection connection, String number, Optional<String> attachedBy) {
         CaseEntity file = new CaseRepository(connection).findByNumber(number).orElseThrow();
         return DocumentRow.findByCase(connection, number).stream()
                 .filter(row -> !row.withdrawn())
-                .filter(row -> attachedBy.isEmpty()
-                        || attachedBy.get().equals(row.isFromApplicant(file) ? "applicant" : row.organisation()))
+                .filter(row -> attachedBy.isEmpty() || attachedBy.get().equals(authorOf(connection, file, row)))
                 // by record, because two documents can have the same timestamp
                 .max(Comparator.comparingLong(row ->
                         ledger.find(RecordId.parse(row.id())).orElseThrow().index()))
                 .flatMap(row -> open(connection, number, row));
+    }
+
+    private static String authorOf(Connection connection, CaseEntity file, DocumentRow row) {
+        return row.by().equals(file.applicant())
+                ? "applicant"
+                : new PartyRepository(connection)
+                        .findName(file.number(), row.by())
+                        .orElse(row.organisation());
     }
 
     private Optional<Attachment> open(Connection connection, String number, DocumentRow row) {

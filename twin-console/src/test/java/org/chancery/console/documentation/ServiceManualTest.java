@@ -59,8 +59,10 @@ class ServiceManualTest {
     @Test
     void wideDiagramComesWholeAndInPartsThatCanBeReadAndLeaveNoNameOut() {
         List<DiagramPage> sheets = manual(VERSION, REGISTRATION, MessageBundles.ENGLISH).diagramPages;
-        List<DiagramPage> parts = sheets.stream().filter(sheet -> sheet.title().startsWith("Diagram, enlarged: Start a business")).toList();
-assertThat(sheets).extracting(DiagramPage::title).contains("Diagram: Check identities and particulars");
+        List<DiagramPage> parts = sheets.stream()
+                .filter(sheet -> sheet.title().startsWith("Diagram, enlarged: Start a business"))
+                .toList();
+        assertThat(sheets).extracting(DiagramPage::title).contains("Diagram: Check identities and particulars");
 
         assertThat(parts)
                 .isNotEmpty()

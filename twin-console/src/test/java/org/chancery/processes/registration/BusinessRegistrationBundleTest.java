@@ -1,8 +1,5 @@
 package org.chancery.processes.registration;
 
-import org.chancery.engine.workbench.OfflineWorkbench;
-import org.chancery.engine.ModelFiles;
-import java.time.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +22,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.FieldValidator;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.CitizenId;
@@ -65,7 +65,9 @@ class BusinessRegistrationBundleTest {
     @Test
     void satisfiesEveryRuleForDeployments() {
         try (OfflineWorkbench workbench = new OfflineWorkbench(Clock.systemUTC(), List.of(bundle), checks, List.of())) {
-assertThat(workbench.check(ModelFiles.read(bundle.resources())).errors()).isEmpty(); }
+            assertThat(workbench.check(ModelFiles.read(bundle.resources())).errors())
+                    .isEmpty();
+        }
     }
 
     @Test

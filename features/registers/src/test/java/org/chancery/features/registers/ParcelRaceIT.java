@@ -1,35 +1,35 @@
 package org.chancery.features.registers;
 
-import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.testkit.TestJvm;
-import org.chancery.ledger.ClusterMessaging;
-import org.chancery.engine.EngineConfig;
-import org.awaitility.Awaitility;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.registers.RegisterFixture.PARCELS;
 import static org.chancery.features.registers.RegisterFixture.REGISTRAR;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.awaitility.Awaitility;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.ThreeNodeFixture;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +60,8 @@ class ParcelRaceIT extends ThreeNodeFixture {
 
     private static Node start(int node, LedgerNodeConfig config) {
         LedgerNode ledgerNode = LedgerNode.start(config);
-        EngineConfig engine = RegisterFixture.config("engine-" + node, config.data().resolve("engine"), ParcelPack.files("closed"));
+        EngineConfig engine =
+                RegisterFixture.config("engine-" + node, config.data().resolve("engine"), ParcelPack.files("closed"));
         return new Node(ledgerNode, EngineNode.start(engine, ledgerNode.ledger(), ledgerNode.subjectKeys()));
     }
 
@@ -71,8 +72,19 @@ class ParcelRaceIT extends ThreeNodeFixture {
         first.ledgerNode().close();
         List<String> command = TestJvm.command(FirstNode.class);
         command.add(directory(1).toString());
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-        Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(3)).ignoreExceptions().until(() -> { boolean done = isFirstNodeLeader(); handOver(); return done; });
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(3))
+                .ignoreExceptions()
+                .until(() -> {
+                    boolean done = isFirstNodeLeader();
+                    handOver();
+                    return done;
+                });
         return process;
     }
 
@@ -86,7 +98,13 @@ class ParcelRaceIT extends ThreeNodeFixture {
     }
 
     private boolean isFirstNodeLeader() {
-        return nodes.values().stream().allMatch(node -> node.ledgerNode().ledger().messaging().orElseThrow().leader().equals(Optional.of("voter-1")));
+        return nodes.values().stream()
+                .allMatch(node -> node.ledgerNode()
+                        .ledger()
+                        .messaging()
+                        .orElseThrow()
+                        .leader()
+                        .equals(Optional.of("voter-1")));
     }
 
     /** Even pairs compete to create the parcel, and odd ones to hold it. */
@@ -113,7 +131,9 @@ class ParcelRaceIT extends ThreeNodeFixture {
             applications.get(PAIRS).get();
             assertThat(isFirstNodeLeader()).as("node 1 is still the leader").isTrue();
             assertThat(applications.getLast()).as("the race is still running").isNotDone();
-            assertThat(leader.destroyForcibly().waitFor()).as("exit code of SIGKILL").isEqualTo(137);
+            assertThat(leader.destroyForcibly().waitFor())
+                    .as("exit code of SIGKILL")
+                    .isEqualTo(137);
         } finally {
             leader.destroyForcibly();
         }
