@@ -182,6 +182,7 @@ class PersonalRegisterTest {
 
         String stored = String.join("\n", node.records())
                 + node.query("select KEY_ || DOCUMENT_ || CIPHERTEXTS_ from CH_REGISTER_ENTRY")
+                + node.query("select KEYS_ from CH_REGISTER_CHANGE")
                 + node.query("select utf8tostring(ROWS_) from CH_REGISTER_BATCH");
 
         assertThat(stored)

@@ -79,21 +79,21 @@ class RegisterChangesTest {
     @Test
     void loadIsReportedInPagesAndDoesNotDelayCases() {
         int rows = 2 * RegisterService.MAX_CHANGES + 7;
+        String longKey = "地".repeat(RegisterDeclaration.MAX_KEY_LENGTH - 4);
         node.load(
                 false,
                 IntStream.range(0, rows)
-                        .mapToObj(row -> "L-" + row + ",1\n")
+                        .mapToObj(row -> longKey + row + ",1\n")
                         .collect(Collectors.joining("", "number,area\n", "")));
-        node.file("update", "L-" + (rows - 1), "size", 2);
+        node.file("update", longKey + (rows - 1), "size", 2);
 
-        List<Entry> first = readPage();
-        List<Entry> rest = readAll();
+        List<Entry> updated = readPage();
+        List<Entry> loaded = new ArrayList<>(readPage());
+        assertThat(loaded).hasSizeBetween(1, RegisterService.MAX_CHANGES);
+        loaded.addAll(readAll());
 
-        assertThat(first).hasSize(RegisterService.MAX_CHANGES);
-        assertThat(first.getFirst().version()).isEqualTo(2);
-        assertThat(rest.getLast()).as("not the version that the load wrote").isEqualTo(first.getFirst());
-        rest.addAll(first);
-        assertThat(rest.stream().map(Entry::key).distinct()).hasSize(rows);
+        assertThat(updated).extracting(Entry::version).containsExactly(2);
+        assertThat(loaded).hasSize(rows).doesNotHaveDuplicates().containsAll(updated);
     }
 
     @Test

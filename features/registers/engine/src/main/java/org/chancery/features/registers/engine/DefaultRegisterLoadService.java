@@ -219,8 +219,8 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
         RowPlanner planner = planner(loads.connection(), register.get().declaration(), load.update(), load.id());
         int number = loads.findFirstBatch(load.id()).orElseThrow();
         List<Row> rows = loads.findBatch(load.id(), number);
-        long firstChange = planner.entries().reserveLoadChanges(rows.size());
         List<Map<String, Object>> published = new ArrayList<>();
+        List<String> changed = new ArrayList<>();
         Report written = load.written();
         int publicBytes = 0;
         int storedLength = 0;
@@ -236,11 +236,13 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
                 if (publicBytes > MAX_PUBLIC_BYTES || storedLength > MAX_STORED_LENGTH) {
                     break;
                 }
-                planner.entries().insert(register.get().declaration(), plan.latest(), entry, firstChange + done);
+                planner.entries().insert(register.get().declaration(), plan.latest(), entry);
                 published.add(item);
+                changed.add(entry.key());
             }
             written = written.plus(plan.report());
         }
+        new ChangeRepository(loads.connection(), load.register()).append(EntryRepository.LOAD_STRIPE, changed);
         loads.setWritten(load.id(), written);
         loads.deleteBatch(load.id(), number);
         record(

@@ -132,10 +132,10 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
                     .orElseThrow(() -> new EngineException.NotFound("register", register));
             requireNotPersonal(declared.declaration());
             EntryRepository entries = new EntryRepository(connection, register);
-            EntryRepository.ChangedKeys changed = entries.findChanges(after, MAX_CHANGES);
+            ChangeRepository.ChangedKeys changed =
+                    new ChangeRepository(connection, register).findAfter(after, MAX_CHANGES);
             return new Changes(
                     changed.keys().stream()
-                            .distinct()
                             .map(key -> toEntry(entries.findLatest(key).orElseThrow(), declared, actor))
                             .toList(),
                     changed.position());

@@ -8,14 +8,12 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.features.registers.RegisterDeclaration;
@@ -25,18 +23,14 @@ import org.operaton.bpm.engine.OptimisticLockingException;
  * Accesses one register's versions, indexes and holds. Whoever writes, or relies on a read, must {@link #lock} first. The
  * lock lasts until the quorum has committed the record, so the ledger has conflicting steps in the order in which they
  * ran.
- *
- * <p>Each stripe numbers the versions that are written under its lock, so its numbers become visible in ascending order.
- * A position in the change feed is the count that has been read from each stripe.
  */
 record EntryRepository(Connection connection, String register) {
 
     private static final int STRIPES = 64;
 
-    /** Numbers the versions of loads. The feed reads it last, so that a large load does not delay other changes. */
-    private static final int LOAD_STRIPE = STRIPES;
+    /** Only loads use this stripe. It numbers their batches in the {@link ChangeRepository}. */
+    static final int LOAD_STRIPE = STRIPES;
 
-    private static final long CHANGES_PER_STRIPE = 1L << 48;
     private static final HexFormat HEX = HexFormat.of();
     private static final String SEPARATOR = "00";
 
@@ -51,18 +45,15 @@ record EntryRepository(Connection connection, String register) {
     /** @param position continues the search after this entry */
     record Match(EntryVersion entry, String position) {}
 
-    record ChangedKeys(List<String> keys, String position) {}
-
     /** Creates the rows to lock, unless an earlier register of this name has left them. */
     void createLocks() {
         if (!Jdbc.exists(connection, "select 1 from CH_REGISTER_LOCK where REGISTER_ = ? and STRIPE_ = 0", register)) {
             for (int stripe = 0; stripe <= LOAD_STRIPE; stripe++) {
                 Jdbc.update(
                         connection,
-                        "insert into CH_REGISTER_LOCK (REGISTER_, STRIPE_, LAST_CHANGE_) values (?, ?, ?)",
+                        "insert into CH_REGISTER_LOCK (REGISTER_, STRIPE_, CHANGES_) values (?, ?, 0)",
                         register,
-                        stripe,
-                        stripe * CHANGES_PER_STRIPE);
+                        stripe);
             }
         }
     }
@@ -72,7 +63,7 @@ record EntryRepository(Connection connection, String register) {
         lock(stripe(key), stripe(key));
     }
 
-    private static int stripe(String key) {
+    static int stripe(String key) {
         return Math.floorMod(key.hashCode(), STRIPES);
     }
 
@@ -91,55 +82,6 @@ record EntryRepository(Connection connection, String register) {
             }
             throw Jdbc.translate(e);
         }
-    }
-
-    /** Returns the change number for a step's write. */
-    long reserveChange(String key) {
-        return reserveChanges(stripe(key), 1);
-    }
-
-    /** Returns the first of consecutive change numbers for a load's writes. Some may remain unused. */
-    long reserveLoadChanges(int count) {
-        return reserveChanges(LOAD_STRIPE, count);
-    }
-
-    private long reserveChanges(int stripe, int count) {
-        String row = " where REGISTER_ = ? and STRIPE_ = ?";
-        long last = Jdbc.number(connection, "select LAST_CHANGE_ from CH_REGISTER_LOCK" + row, register, stripe);
-        Jdbc.update(connection, "update CH_REGISTER_LOCK set LAST_CHANGE_ = ?" + row, last + count, register, stripe);
-        return last + 1;
-    }
-
-    /** A position that is ahead of this node moves back, so that newer versions are returned again when they arrive. */
-    ChangedKeys findChanges(String after, int limit) {
-        String[] counts = after.isEmpty() ? new String[0] : after.split(" ");
-        List<Long> lastChanges = Jdbc.query(
-                connection,
-                "select LAST_CHANGE_ from CH_REGISTER_LOCK where REGISTER_ = ? order by STRIPE_",
-                row -> row.getLong(1),
-                register);
-        List<String> keys = new ArrayList<>();
-        StringJoiner position = new StringJoiner(" ");
-        for (int stripe = 0; stripe < lastChanges.size(); stripe++) {
-            long base = stripe * CHANGES_PER_STRIPE;
-            long last = lastChanges.get(stripe);
-            long seen = Math.min(last, base + (stripe < counts.length ? Long.parseLong(counts[stripe]) : 0));
-            if (seen < last && keys.size() < limit) {
-                List<Map.Entry<Long, String>> rows = Jdbc.query(
-                        connection,
-                        "select CHANGE_, KEY_ from CH_REGISTER_ENTRY where REGISTER_ = ? and CHANGE_ > ?"
-                                + " and CHANGE_ <= ? order by REGISTER_, CHANGE_ limit ?",
-                        row -> Map.entry(row.getLong(1), decode(row.getString(2))),
-                        register,
-                        seen,
-                        last,
-                        limit - keys.size());
-                rows.forEach(row -> keys.add(row.getValue()));
-                seen = keys.size() < limit ? last : rows.getLast().getKey();
-            }
-            position.add(Long.toString(seen - base));
-        }
-        return new ChangedKeys(keys, position.toString());
     }
 
     Optional<EntryVersion> findLatest(String key) {
@@ -216,11 +158,11 @@ record EntryRepository(Connection connection, String register) {
     }
 
     /** @param previous the latest version so far */
-    void insert(RegisterDeclaration declaration, Optional<EntryVersion> previous, EntryVersion entry, long change) {
+    void insert(RegisterDeclaration declaration, Optional<EntryVersion> previous, EntryVersion entry) {
         Jdbc.update(
                 connection,
                 "insert into CH_REGISTER_ENTRY (REGISTER_, KEY_, VERSION_, VALID_FROM_, CLOSED_, RECORDED_AT_, SOURCE_,"
-                        + " DOCUMENT_, CIPHERTEXTS_, CHANGE_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " DOCUMENT_, CIPHERTEXTS_) values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 register,
                 encode(entry.key()),
                 entry.version(),
@@ -229,8 +171,7 @@ record EntryRepository(Connection connection, String register) {
                 entry.recordedAt(),
                 entry.source(),
                 entry.documentText(),
-                entry.ciphertexts(),
-                change);
+                entry.ciphertexts());
         for (String field : declaration.indexes()) {
             Optional<String> before = previous.flatMap(old -> term(field, old));
             if (!before.equals(term(field, entry))) {

@@ -7,6 +7,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -188,7 +189,8 @@ final class RegisterStepExecutor {
         task.values().forEach((field, variable) -> changes.put(field, context.read(variable)));
         task.personalValues().forEach((field, variable) -> changes.put(field, context.readPersonal(variable)));
         EntryVersion entry = factory.next(key, latest, change, changes, readDay());
-        entries.insert(declaration, latest, entry, entries.reserveChange(key));
+        entries.insert(declaration, latest, entry);
+        new ChangeRepository(context.connection(), task.register()).append(EntryRepository.stripe(key), List.of(key));
         BusinessTransition written = event("entry-written");
         entry.toPublic().forEach(written::with);
         record(written);

@@ -9,11 +9,11 @@ create table CH_REGISTER_DECLARATION (
 );
 
 -- A step locks the stripe of its key, because an entry that does not exist has no row to lock.
--- LAST_CHANGE_ is the highest CHANGE_ that the stripe has given to a version.
+-- CHANGES_ counts the stripe's rows in CH_REGISTER_CHANGE.
 create table CH_REGISTER_LOCK (
     REGISTER_ varchar(64) not null,
     STRIPE_ integer not null,
-    LAST_CHANGE_ bigint not null,
+    CHANGES_ bigint not null,
     primary key (REGISTER_, STRIPE_)
 );
 
@@ -27,10 +27,17 @@ create table CH_REGISTER_ENTRY (
     SOURCE_ varchar(64) not null,
     DOCUMENT_ varchar(20000) not null,
     CIPHERTEXTS_ varchar(60000) not null,
-    CHANGE_ bigint not null,
     primary key (REGISTER_, KEY_, VERSION_)
 );
-create index CH_REGISTER_ENTRY_CHANGE on CH_REGISTER_ENTRY (REGISTER_, CHANGE_);
+
+-- The keys that one step, or one batch of a load, has written. KEYS_ is plain text with one key on each line.
+create table CH_REGISTER_CHANGE (
+    REGISTER_ varchar(64) not null,
+    STRIPE_ integer not null,
+    NUMBER_ bigint not null,
+    KEYS_ varchar(100000) not null,
+    primary key (REGISTER_, STRIPE_, NUMBER_)
+);
 
 -- The indexed values of each entry's latest version. A term is the value, a zero byte and the key.
 create table CH_REGISTER_INDEX (
