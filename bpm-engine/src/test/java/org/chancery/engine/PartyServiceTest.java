@@ -257,6 +257,18 @@ class PartyServiceTest {
     }
 
     @Test
+    void partyDoesNotSeeWhatTheOfficeFoundOutAboutThePersonTheyNamed() {
+        join(buyer, "buyer");
+        join(guarantor, "guarantor");
+        complete(buyer, "agree", Map.of("buyerId", "listed-id"));
+        complete(guarantor, "vouch", Map.of());
+        complete(seller, "confirm", Map.of());
+
+        assertThat(engine.tasks().open(CLERK, task("enter")).values()).containsEntry("buyerListed", true);
+        assertThat(values(buyer)).containsExactly("3101", "listed-id");
+    }
+
+    @Test
     void documentsAreOpenOnlyToTheirAuthorAndTheOffice() {
         DocumentService documents = engine.service(DocumentService.class);
         join(buyer, "buyer");

@@ -23,8 +23,14 @@ public final class SaleModels {
                 <userTask id="vouch" FORM(vouch)>[party=guarantor]</userTask>
                 <sequenceFlow id="f6" sourceRef="vouch" targetRef="confirm"/>
                 <userTask id="confirm" camunda:assignee="${applicant}" FORM(look)/>
-                <sequenceFlow id="f7" sourceRef="confirm" targetRef="enter"/>
-                <userTask id="enter" camunda:candidateGroups="amr" FORM(look)/>
+                <sequenceFlow id="f7" sourceRef="confirm" targetRef="screen"/>
+                <task id="screen"><extensionElements><camunda:inputOutput>
+                  <camunda:outputParameter name="buyerListed">
+                    <camunda:script scriptFormat="feel">buyerId = "listed-id"</camunda:script>
+                  </camunda:outputParameter>
+                </camunda:inputOutput></extensionElements></task>
+                <sequenceFlow id="f9" sourceRef="screen" targetRef="enter"/>
+                <userTask id="enter" camunda:candidateGroups="amr" FORM(enter)/>
                 <sequenceFlow id="f8" sourceRef="enter" targetRef="sold"/>
                 <endEvent id="sold"/>
               </process>
@@ -48,6 +54,11 @@ public final class SaleModels {
                                 "agree",
                                 "{'type':'textfield','key':'sellerId','readonly':true},{'type':'textfield','key':'buyerId'}"),
                 "vouch.form", form("vouch", "{'type':'textfield','key':'guarantorId'}"),
+                "enter.form",
+                        form(
+                                "enter",
+                                "{'type':'checkbox','key':'buyerListed','readonly':true,"
+                                        + "'properties':{'subject':'buyer'}}"),
                 "look.form", form("look", "{'type':'textfield','key':'buyerId','readonly':true}"));
     }
 

@@ -105,7 +105,7 @@ public final class CaseAccessPolicy {
             Set<String> personal = personalFieldsOf(party.get()::equals, file);
             Set<String> known = visibleFields(Set.of(), file);
             known.addAll(personal);
-            return Optional.of(new Visibility(false, personal, Optional.of(known)));
+            return Optional.of(new Visibility(false, personal, Optional.of(known), internalFindings(file)));
         }
         boolean own = actor.personId().equals(file.applicant());
         if (own || canSeeAllCases(actor) || actor.hasRole(Role.CITY_OPERATOR) && file.isOpenedByTwin()) {
@@ -191,7 +191,7 @@ public final class CaseAccessPolicy {
 
     /**
      * Returns the personal fields that nobody enters and that are not results. They hold what the office found out about
-     * a person, and an applicant can name any person.
+     * a person, and an applicant or a party can name any person.
      */
     private Set<String> internalFindings(CaseEntity file) {
         Set<String> entered = files.editableFields(file.definitionId());
