@@ -61,6 +61,11 @@ record ModificationRules(StepGraph graph, List<String> tokens, Set<String> visit
         rejectIfAny(
                 "operation.duplicate-execution",
                 starts.stream().filter(id -> !graph.isJoin(id) && countLeadingTo(starts, id) > 1));
+        if (starts.size() > cancelled.size()) {
+            // An added token must not follow a loop to a step where the case already waits.
+            Set<String> throughLoops = graph.reachableBeforeJoin(starts);
+            rejectIfAny("operation.duplicate-execution", remaining.stream().filter(throughLoops::contains));
+        }
         // A join counts tokens, not branches, so an extra token would replace an unfinished branch.
         rejectIfAny(
                 "operation.duplicate-execution",

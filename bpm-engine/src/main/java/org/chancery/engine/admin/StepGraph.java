@@ -93,6 +93,13 @@ final class StepGraph {
         return GraphSearch.reachable(from.stream(), this::allTargets);
     }
 
+    /** Like {@link #reachable}, but without joins and the elements that only they lead to. */
+    Set<String> reachableBeforeJoin(Collection<String> from) {
+        return GraphSearch.reachable(
+                from.stream().filter(id -> !isJoin(id)),
+                current -> allTargets(current).filter(next -> !isJoin(next)));
+    }
+
     /** Returns the elements that the token can reach by skipping automated tasks, but no decisions. */
     Set<String> reachableBySkipping(String token) {
         return GraphSearch.reachable(

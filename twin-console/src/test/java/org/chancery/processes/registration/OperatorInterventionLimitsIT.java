@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,24 @@ class OperatorInterventionLimitsIT {
                             OPERATOR, number(), new Modification(all, branches, List.of(back)), REASON));
         }
         assertThat(caseState().targets()).contains("invoiceQuota").doesNotContain("check", "register", "issue");
+    }
+
+    @Test
+    void licensedCaseIsNotReviewedAgain() {
+        Map<String, Object> barred = new HashMap<>(ScenarioEngineFixture.defaultApplication());
+        barred.put("legalRepId", "650103197805120016");
+        fixture.submit(barred);
+        fixture.complete("amr", "register", Map.of("registrarDecision", "grant"));
+        fixture.complete("amr", "reviewRefusal", Map.of("reviewDecision", "overrule", "reviewNote", "限制已解除"));
+        fixture.complete("amr", "register", Map.of("registrarDecision", "grant"));
+
+        List<String> all = caseState().tokens();
+        for (String back : List.of("reviewRefusal", "reviewed")) {
+            assertRejected(
+                    "operation.duplicate-execution",
+                    () -> operations.modify(
+                            OPERATOR, number(), new Modification(all, List.of(), List.of(back)), REASON));
+        }
     }
 
     @Test
