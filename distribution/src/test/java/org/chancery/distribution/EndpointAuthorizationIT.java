@@ -355,7 +355,7 @@ class EndpointAuthorizationIT {
                 Map.entry("address", "示范路88号"),
                 Map.entry("staffExpected", 8),
                 Map.entry("taxpayerClass", "small"),
-                Map.entry("bankChoice", "demo-bank-1"),
+                Map.entry("bankChoice", "icbc"),
                 Map.entry("legalRepName", "李云杉"),
                 Map.entry("legalRepId", representative),
                 Map.entry("agentName", "王经办"),

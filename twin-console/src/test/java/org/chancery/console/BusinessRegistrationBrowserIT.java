@@ -110,7 +110,7 @@ class BusinessRegistrationBrowserIT {
         form.choose("companyType", "有限责任公司")
                 .choose("capitalCurrency", "人民币")
                 .choose("division", "乌鲁木齐市天山区")
-                .choose("bankChoice", "示范银行天山支行")
+                .choose("bankChoice", "中国工商银行")
                 .tick("软件开发")
                 .tick("小规模纳税人");
     }

@@ -169,8 +169,8 @@ class ProcessAdminScreensIT {
         page.navigate("case/" + number);
         page.getByText("人工处置").click();
         button("更正 bankChoice").click();
-        page.locator("#value-after").fill("demo-bank-2");
-        confirm("WRONG_VALUE", ".operator-acts", "由“demo-bank-1”改为“demo-bank-2”");
+        page.locator("#value-after").fill("ccb");
+        confirm("WRONG_VALUE", ".operator-acts", "由“icbc”改为“ccb”");
 
         button("调整环节").click();
         page.locator(".ticks").first().locator("input[value=register]").check();

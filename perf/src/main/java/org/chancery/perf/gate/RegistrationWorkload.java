@@ -132,7 +132,7 @@ public final class RegistrationWorkload {
                 Map.entry("address", "示范路88号"),
                 Map.entry("staffExpected", 8),
                 Map.entry("taxpayerClass", "small"),
-                Map.entry("bankChoice", "demo-bank-1"),
+                Map.entry("bankChoice", "icbc"),
                 Map.entry("legalRepName", "李云杉"),
                 Map.entry("legalRepId", "430102198809120125"),
                 Map.entry("agentName", "王经办"),
