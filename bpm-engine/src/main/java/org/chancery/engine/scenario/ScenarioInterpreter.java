@@ -1,9 +1,11 @@
 package org.chancery.engine.scenario;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.ScenarioService;
@@ -16,6 +18,7 @@ public final class ScenarioInterpreter {
     private final ScenarioDriver driver;
     private final String service;
     private Optional<ScenarioScript.DefaultApplication> defaults;
+    private final Queue<Line> pendingSetup = new ArrayDeque<>();
     private long lastActionLeaf;
 
     /**
@@ -27,6 +30,7 @@ public final class ScenarioInterpreter {
         this.driver = driver;
         this.service = service;
         this.defaults = defaults;
+        defaults.ifPresent(shared -> pendingSetup.addAll(shared.setup()));
     }
 
     /** @return empty if every line passed */
@@ -71,7 +75,17 @@ public final class ScenarioInterpreter {
         return defaults.map(ScenarioScript.DefaultApplication::values).orElse(Map.of());
     }
 
+    /** Runs the shared setup first, but only after the scenario has set its time. */
     void execute(Line line) {
+        while (!pendingSetup.isEmpty()
+                && line.sentence() != ScenarioSentence.TIME
+                && line.sentence() != ScenarioSentence.USUAL) {
+            executeOne(pendingSetup.remove());
+        }
+        executeOne(line);
+    }
+
+    private void executeOne(Line line) {
         if (line.sentence().isAction()) {
             lastActionLeaf = driver.environment().ledger().head().size();
         }
@@ -90,7 +104,8 @@ public final class ScenarioInterpreter {
         Map<String, Object> values = line.values();
         String applicant = ScenarioActors.APPLICANT.organisation();
         switch (sentence) {
-            case USUAL -> defaults = Optional.of(new ScenarioScript.DefaultApplication(line.argument(0), values));
+            case USUAL ->
+                defaults = Optional.of(new ScenarioScript.DefaultApplication(line.argument(0), values, List.of()));
             case TIME -> driver.setTime(driver.environment().timeFormat().parse(line.argument(0)));
             case DAYS -> advance(Duration.ofDays(number(line)));
             case HOURS -> advance(Duration.ofHours(number(line)));

@@ -52,8 +52,11 @@ public final class ScenarioScript {
         }
     }
 
-    /** @param service empty for the service under test */
-    public record DefaultApplication(String service, Map<String, Object> values) {}
+    /**
+     * @param service empty for the service under test
+     * @param setup the lines that prepare what the application needs, such as register entries
+     */
+    public record DefaultApplication(String service, Map<String, Object> values, List<Line> setup) {}
 
     private final List<Line> lines = new ArrayList<>();
     private final Optional<ScenarioService.Failure> parseError;
@@ -115,12 +118,22 @@ public final class ScenarioScript {
         return lines.stream()
                 .filter(line -> line.sentence() == ScenarioSentence.USUAL)
                 .findFirst()
-                .map(line -> new DefaultApplication(line.argument(0), Collections.unmodifiableMap(line.values())));
+                .map(line -> new DefaultApplication(
+                        line.argument(0), Collections.unmodifiableMap(line.values()), setupLines()));
     }
 
-    /** Returns whether the file only defines the 'usual application' for other files. */
+    /** Returns the actions that modules have added, which may need no case. */
+    private List<Line> setupLines() {
+        return lines.stream()
+                .filter(line -> line.sentence() instanceof ScenarioExtension.Sentence added && added.isAction())
+                .toList();
+    }
+
+    /** Returns whether the file only defines the 'usual application', and its setup, for other files. */
     public boolean definesOnlyDefaults() {
-        return parseError.isEmpty() && lines.size() == 1 && defaultApplication().isPresent();
+        return parseError.isEmpty()
+                && lines.size() == 1 + setupLines().size()
+                && defaultApplication().isPresent();
     }
 
     /** Returns the 'usual application' of the first file that defines nothing else. */

@@ -66,9 +66,6 @@ class ShippedScenariosTest {
                 .with(REGISTRATION_SERVICE.scenarios())
                 .with(Map.of("own.scenario", """
                 it is 2026-11-23 09:00
-                register streets contains 650102/示范路
-                    firstNumber = 1
-                    lastNumber = 200
                 the applicant files as usual
                 amr pauses the clock for INSPECTION
                 the applicant is told PAUSED
