@@ -91,7 +91,7 @@ final class DefaultEntryErasureService extends ErasureExecutor<Erasure> implemen
         tryExecute(id);
     }
 
-    private void decide(Actor actor, String id, State state, String event) {
+    private void decide(Actor actor, String id, State state, String type) {
         context.transactions().execute(actor, connection -> {
             Erasure erasure = ErasureApprovalPolicy.requireUndecided(lock(connection, id));
             if (state == State.CONFIRMED) {
@@ -104,7 +104,7 @@ final class DefaultEntryErasureService extends ErasureExecutor<Erasure> implemen
                     actor.personId(),
                     context.clock().instant(),
                     id);
-            record(connection, id, event);
+            record(connection, id, type);
         });
     }
 
