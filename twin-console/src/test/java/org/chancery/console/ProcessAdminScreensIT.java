@@ -246,7 +246,7 @@ class ProcessAdminScreensIT {
         files.replaceAll((name, content) -> name.endsWith(".form")
                 ? content
                 : bytes(new String(content, StandardCharsets.UTF_8)
-                        .replaceAll("(?<=[\">]|element\\.)register(?=[\"<=])", "examine")));
+                        .replaceAll("(?<!name=\")(?<=[\">]|element\\.)register(?=[\"<=])", "examine")));
         RETRY.run(() -> engine.models().deploy(actor("analyst"), "est", files));
     }
 }

@@ -48,7 +48,7 @@ public final class ScreenChecker {
             MaliciousLeaderIT.REASON,
             "住所证明与申请不符",
             "补办银行开户",
-            "Make good: bank account booking",
+            "Follow-up: bank account booking",
             "中文",
             "Powered by bpmn.io");
 

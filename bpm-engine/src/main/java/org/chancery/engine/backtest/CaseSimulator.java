@@ -47,7 +47,7 @@ final class CaseSimulator {
         this.recordedCase = recordedCase;
         horizon = context.now();
         outcome = new SimulationResult(plan, new SimulatedSlaClock(context.calendar()));
-        stepResults = new StepResultProvider(recordedCase, originalPlan, outcome, context.statistics());
+        stepResults = new StepResultProvider(recordedCase, originalPlan, outcome, context.statistics(), context.zone());
         evaluator = new SimulationEvaluator(new FeelEvaluator(context::zone), plan);
         scheduler = new SimulationScheduler(recordedCase.process.start.at());
         waitStates = new WaitStateSimulator(plan, recordedCase, horizon, stepResults, evaluator, scheduler);
@@ -260,7 +260,9 @@ final class CaseSimulator {
         plan.detail(node)
                 .outputs()
                 .forEach((name, expression) -> apply(
-                        new Assigned(name, evaluator.evaluate(expression, token.variables, node.id()), false), scope));
+                        stepResults.resolveOutput(
+                                token, name, evaluator.evaluate(expression, token.variables, node.id())),
+                        scope));
         if (SimulationResult.isCounted(node)) {
             outcome.steps.merge(node.id(), 1, Integer::sum);
         }

@@ -45,15 +45,18 @@ public record DecisionReevaluator(
         // Input parameters are local to their task, and end with its decisions.
         SimulatedVariables variables = new SimulatedVariables(withheld -> {});
         SimulatedVariables evaluation = variables.newChildScope();
+        String mappedTask = "";
         List<DecisionReevaluation> results = new ArrayList<>();
         for (RecordedTransition entry : records.read(ledger, decryptor)) {
             if (entry.leaf() == leaf && entry.type().equals("decision")) {
                 results.add(reevaluate(entry, feel, evaluation, visibility));
             } else if (entry.text("mapping").equals("input")) {
+                mappedTask = entry.text("element");
                 entry.assignments().forEach(evaluation::setLocal);
             } else if (entry.type().equals("variable")) {
                 entry.assignments().forEach(variables::set);
-            } else if (!entry.type().equals("started")) {
+            } else if (!entry.type().equals("started")
+                    && !(entry.type().equals("passed") && entry.text("element").equals(mappedTask))) {
                 evaluation = variables.newChildScope();
             }
         }

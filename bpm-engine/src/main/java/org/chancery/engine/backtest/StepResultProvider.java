@@ -2,10 +2,13 @@ package org.chancery.engine.backtest;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -13,7 +16,9 @@ import org.chancery.engine.BacktestService.Assumption;
 import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.backtest.StepEffect.Assigned;
+import org.chancery.engine.conformance.ModelExpression;
 import org.chancery.engine.conformance.ProcessNode;
+import org.chancery.engine.template.ReadDateTask;
 import org.chancery.engine.template.SetDeadlineTask;
 import org.chancery.engine.template.SetStatusTask;
 import org.chancery.engine.template.StartClockTask;
@@ -26,6 +31,7 @@ final class StepResultProvider {
     private static final Set<String> DEADLINE_VARIABLES = Set.of(SlaPolicy.PROMISED_DUE, SlaPolicy.STATUTORY_DUE);
     private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
+    private final ZoneId zone;
     private final RecordedCase recordedCase;
     private final SimulationPlan originalModel;
     private final SimulationResult result;
@@ -35,17 +41,23 @@ final class StepResultProvider {
     /** Outputs of templates whose recorded values no longer apply. A later step may keep such a value. */
     private final Set<String> changedOutputs = new HashSet<>();
 
+    /** The unknown values that are personal, and were entered or computed as in the recorded case. */
+    private final Set<String> unchangedPersonal = new HashSet<>();
+
     /** @param originalModel the version under which the case was recorded */
     StepResultProvider(
             RecordedCase recordedCase,
             SimulationPlan originalModel,
             SimulationResult result,
-            ObservedStepStatistics statistics) {
+            ObservedStepStatistics statistics,
+            ZoneId zone) {
+        this.zone = zone;
         this.recordedCase = recordedCase;
         this.originalModel = originalModel;
         this.result = result;
         this.statistics = statistics;
         suppliedNames.addAll(assignedNames(recordedCase.process));
+        unchangedPersonal.addAll(originalModel.personalFields);
     }
 
     /** Returns whether the element or flow has the same signature in the case's own version. */
@@ -106,7 +118,7 @@ final class StepResultProvider {
                         ? replayEffects(node, activity.get(), now)
                         : unknownAssignments(detail.resultVariables().stream()));
         if (TaskTemplates.find(detail.handler()).isPresent()) {
-            return applyTemplate(node, activity.isPresent(), effects);
+            return applyTemplate(node, activity.isPresent(), effects, now);
         }
         if (detail.hasJavaHandler()) {
             if (activity.isEmpty()) {
@@ -118,7 +130,8 @@ final class StepResultProvider {
     }
 
     /** @param effects the activity instance's recorded effects, if the case executed it */
-    private List<StepEffect> applyTemplate(ProcessNode node, boolean wasRecorded, List<StepEffect> effects) {
+    private List<StepEffect> applyTemplate(
+            ProcessNode node, boolean wasRecorded, List<StepEffect> effects, Instant now) {
         switch (result.plan.template(node).orElseThrow(() -> new UndecidedException(Reason.STUCK, node.id()))) {
             case SetStatusTask notify -> {
                 effects.removeIf(StepEffect.StatusSet.class::isInstance);
@@ -131,6 +144,9 @@ final class StepResultProvider {
                     effects.add(
                             new StepEffect.ClockStarted(limits.promised(), limits.statutory(), Optional.of(limits)));
                 }
+            }
+            case ReadDateTask(String dateIn) -> {
+                return List.of(new Assigned(dateIn, LocalDate.ofInstant(now, zone), false));
             }
             case TemplateTask task -> {
                 if (!wasRecorded
@@ -145,9 +161,51 @@ final class StepResultProvider {
                     }
                     return unknownAssignments(task.outputs().keySet().stream());
                 }
+                unchangedPersonal.addAll(task.personalOutputs());
             }
         }
         return effects;
+    }
+
+    /**
+     * Returns the result of an output mapping. A simulation cannot compute one that reads personal data, so it takes the
+     * recorded result, as long as neither the mapping nor the source of that data has changed.
+     *
+     * @param value what the simulation has computed
+     */
+    Assigned resolveOutput(SimulationToken token, String name, Object value) {
+        Optional<Assigned> recorded =
+                value == SimulatedVariables.UNKNOWN ? findRecordedOutput(token, name) : Optional.empty();
+        if (recorded.isPresent()) {
+            unchangedPersonal.add(name);
+        } else {
+            unchangedPersonal.remove(name);
+        }
+        return recorded.orElse(new Assigned(name, value, false));
+    }
+
+    private Optional<Assigned> findRecordedOutput(SimulationToken token, String name) {
+        ModelExpression mapping = result.plan.detail(token.node).outputs().get(name);
+        Set<String> words = Set.copyOf(List.of(mapping.text().split("[^\\p{L}\\p{N}_]+")));
+        List<String> unknown = words.stream()
+                .filter(word -> token.variables.read(word) == SimulatedVariables.UNKNOWN)
+                .toList();
+        Optional<RecordedCase.Activity> activity = findRecorded(token.node, token.occurrence)
+                .filter(any -> !unknown.isEmpty() && unchangedPersonal.containsAll(unknown))
+                .filter(any -> mapping.equals(
+                        originalModel.detail(token.node).outputs().get(name)));
+        if (activity.isPresent()) { // like a handler's, its result may no longer apply if its other inputs differ
+            Map<String, Assigned> inputs = token.variables.visible();
+            inputs.keySet().retainAll(words);
+            result.handlerInputs
+                    .computeIfAbsent(token.node.id(), id -> new ArrayList<>())
+                    .add(inputs);
+        }
+        return activity.stream()
+                .flatMap(found -> found.effects.reversed().stream())
+                .flatMap(effect ->
+                        effect instanceof Assigned set && set.name().equals(name) ? Stream.of(set) : Stream.empty())
+                .findFirst();
     }
 
     private List<StepEffect> replayEffects(ProcessNode node, RecordedCase.Activity activity, Instant now) {

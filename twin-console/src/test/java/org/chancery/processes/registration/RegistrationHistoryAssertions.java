@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.chancery.engine.Actor;
@@ -37,23 +38,35 @@ final class RegistrationHistoryAssertions {
                 .toList();
         assertThat(reruns)
                 .hasSizeGreaterThanOrEqualTo(all.size())
-                .allSatisfy(rerun ->
-                        assertThat(rerun.finding()).as("%s", rerun).isEqualTo(DecisionReevaluation.Finding.SAME));
+                .filteredOn(rerun -> rerun.finding() != DecisionReevaluation.Finding.SAME)
+                .isEmpty();
 
         BacktestService backtests = engine.service(BacktestService.class);
         ModelFiles unchanged =
                 engine.service(DraftService.class).files(AUDITOR, new ModelRevisionRef.DeployedVersion("est", 1));
-        String run = backtests.start(
-                AUDITOR, new BacktestService.Request("est", unchanged, Instant.EPOCH, CaseService.MAX_RESULTS, false));
-        long end = System.nanoTime() + Duration.ofSeconds(120).toNanos();
-        while (backtests.get(AUDITOR, run).state() == BacktestService.State.RUNNING && System.nanoTime() < end) {
-            LockSupport.parkNanos(10_000_000);
-        }
+        String run = backtest(backtests, unchanged);
         int ended = (int) all.stream().filter(one -> one.ended().isPresent()).count();
         System.out.printf("%d decisions made again, %d cases played again%n", reruns.size(), ended);
         assertThat(ended).isPositive();
         assertThat(backtests.cases(AUDITOR, run)).isEmpty();
         assertThat(backtests.findLatestSummary(AUDITOR, unchanged))
                 .contains(new BacktestService.Summary(ended, 0, 0, 0, 0));
+
+        // The recorded result of a mapping on personal data says nothing about another mapping.
+        ModelFiles olderOnly = unchanged.with(
+                Map.of("est.bpmn", unchanged.texts().get("est.bpmn").replace("P18Y", "P21Y")));
+        assertThat(backtests.cases(AUDITOR, backtest(backtests, olderOnly)))
+                .hasSize(ended)
+                .allMatch(one -> one.verdict() == BacktestService.Verdict.UNDECIDED);
+    }
+
+    private static String backtest(BacktestService backtests, ModelFiles files) {
+        String run = backtests.start(
+                AUDITOR, new BacktestService.Request("est", files, Instant.EPOCH, CaseService.MAX_RESULTS, false));
+        long end = System.nanoTime() + Duration.ofSeconds(120).toNanos();
+        while (backtests.get(AUDITOR, run).state() == BacktestService.State.RUNNING && System.nanoTime() < end) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        return run;
     }
 }
