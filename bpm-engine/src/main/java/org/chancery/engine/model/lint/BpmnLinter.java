@@ -12,6 +12,7 @@ public final class BpmnLinter {
     private static final List<BiConsumer<BpmnDefinitions, LintReport>> FILE_RULES = List.of(
             IdLintRule::check,
             ReferenceLintRule::check,
+            DiagramLintRule::check,
             MessageFlowLintRule::check,
             ProcessLintRule::check,
             LinkEventLintRule::checkAcrossScopes);
