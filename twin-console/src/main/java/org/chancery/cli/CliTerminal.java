@@ -32,14 +32,14 @@ record CliTerminal(
         locale = locale.getLanguage().equals("zh") ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
     }
 
-    /** Returns this process's terminal. It reads the password from {@code CHANCERY_PASSWORD} or prompts for it. */
+    /** Returns this process's terminal. */
     static CliTerminal system() {
         return new CliTerminal(
                 Locale.getDefault(),
                 new PrintStream(System.out, true, StandardCharsets.UTF_8),
                 new PrintStream(System.err, true, StandardCharsets.UTF_8),
                 System.getenv(),
-                () -> Optional.ofNullable(System.getenv("CHANCERY_PASSWORD")).or(CliTerminal::readPassword));
+                CliTerminal::readPassword);
     }
 
     private static Optional<String> readPassword() {

@@ -73,11 +73,16 @@ final class NodeApiClient {
             if (isInsecure(baseUrl)) {
                 throw terminal.failure("client.insecure", baseUrl);
             }
-            terminal.err().print(terminal.message("client.password", user) + " ");
-            String password = terminal.password().get().orElseThrow(() -> terminal.failure("client.no-password"));
+            String password = Optional.ofNullable(terminal.environment().get("CHANCERY_PASSWORD"))
+                    .orElseGet(this::promptForPassword);
             credentials = Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
         }
         return credentials;
+    }
+
+    private String promptForPassword() {
+        terminal.err().print(terminal.message("client.password", user) + " ");
+        return terminal.password().get().orElseThrow(() -> terminal.failure("client.no-password"));
     }
 
     /**

@@ -34,6 +34,15 @@ class NodesCommandTest {
     }
 
     @Test
+    void passwordFromTheEnvironmentIsNotPromptedFor() {
+        CommandRun run = CommandRun.capture(out -> ChanceryCommand.create(new CliTerminal(
+                        Locale.ENGLISH, out, out, Map.of("CHANCERY_PASSWORD", "secret"), Optional::empty))
+                .execute("nodes", "--url", "http://127.0.0.1:1", "--user", "admin", "list"));
+
+        assertThat(run.text()).contains("http://127.0.0.1:1").doesNotContain("password for");
+    }
+
+    @Test
     void nodeThatDoesNotAnswerIsReported() {
         assertThat(run("nodes", "--url", "http://127.0.0.1:1", "--user", "admin", "list"))
                 .isEqualTo(ExitCodes.FAILED);
