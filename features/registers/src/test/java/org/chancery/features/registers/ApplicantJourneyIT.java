@@ -3,17 +3,9 @@ package org.chancery.features.registers;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.zxing.BinaryBitmap;
-import com.google.zxing.DecodeHintType;
-import com.google.zxing.RGBLuminanceSource;
-import com.google.zxing.ReaderException;
-import com.google.zxing.common.HybridBinarizer;
-import com.google.zxing.qrcode.QRCodeReader;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
-import java.awt.image.BufferedImage;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,7 +13,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.rendering.PDFRenderer;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
@@ -135,7 +126,7 @@ class ApplicantJourneyIT {
             assertThat(certificate.getNumberOfPages()).isEqualTo(1);
             assertThat(new PDFTextStripper().getText(certificate))
                     .contains("不动产权证书", "Title certificate", "GB-17", "李云杉", "<b>as follows</b>");
-            url = scan(certificate);
+            url = QrCodeScanner.scanFirstPage(certificate);
         }
 
         Page chinese = console.openAnonymous("zh-CN", ColorScheme.LIGHT, 1280, 800);
@@ -156,22 +147,5 @@ class ApplicantJourneyIT {
         screens.screenshot(english, "issued-unknown");
         assertThat(screens.findings()).isEmpty();
         assertThat(console.browserErrors).isEmpty();
-    }
-
-    /** Tries several resolutions, as a moving camera would, because ZXing misses a few codes at any one of them. */
-    private static String scan(PDDocument pdf) throws IOException {
-        for (int dpi = 150; dpi <= 300; dpi += 15) {
-            BufferedImage page = new PDFRenderer(pdf).renderImageWithDPI(0, dpi);
-            int[] pixels = page.getRGB(0, 0, page.getWidth(), page.getHeight(), null, 0, page.getWidth());
-            RGBLuminanceSource source = new RGBLuminanceSource(page.getWidth(), page.getHeight(), pixels);
-            try {
-                return new QRCodeReader()
-                        .decode(new BinaryBitmap(new HybridBinarizer(source)), Map.of(DecodeHintType.TRY_HARDER, true))
-                        .getText();
-            } catch (ReaderException missed) {
-                // try the next resolution
-            }
-        }
-        throw new AssertionError("the page has no readable QR code");
     }
 }

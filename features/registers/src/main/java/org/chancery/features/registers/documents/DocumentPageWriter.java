@@ -13,18 +13,18 @@ record DocumentPageWriter(DocumentWording chinese, DocumentWording english) {
     private static final int MODULE_PIXELS = 3;
 
     private static final String STYLE = """
-            @page { size: A4; margin: 24mm 22mm; }
+            @page { size: A4; margin: 20mm 22mm; }
             body { font: 11pt/1.5 'Liberation Sans', 'Noto Sans CJK SC'; color: #111; word-wrap: break-word; }
-            header { text-align: center; border-bottom: 2px solid #111; padding-bottom: 6mm; margin-bottom: 8mm; }
-            h1 { font-size: 24pt; font-weight: normal; margin: 0; }
+            header { border-bottom: 2px solid #111; padding-bottom: 2mm; margin-bottom: 6mm; font-size: 9.5pt; }
+            h1 { font-size: 24pt; line-height: 1.3; font-weight: normal; margin: 0 0 3mm; }
             .second { color: #444; font-size: 85%; }
             .warning { border: 2px solid #a00; color: #a00; padding: 3mm; text-align: center; }
-            table { width: 100%; border-collapse: collapse; table-layout: fixed; margin: 6mm 0 10mm; }
-            th, td { border-bottom: 1px solid #bbb; padding: 2.5mm 2mm; text-align: left; vertical-align: top;
+            table { width: 100%; border-collapse: collapse; table-layout: fixed; margin: 4mm 0 0; }
+            th, td { border-bottom: 1px solid #bbb; padding: 2mm; text-align: left; vertical-align: top;
               font-weight: normal; white-space: pre-line; }
             th { width: 36%; }
-            footer { page-break-inside: avoid; font-size: 9.5pt; }
-            .qr { position: relative; float: left; margin: 0 8mm 0 0; }
+            .url { clear: both; margin: 0; font-size: 8.5pt; }
+            .qr { position: relative; float: right; margin: 0 0 4mm 8mm; }
             .qr div { position: absolute; background: #000; }""";
 
     /** @param url the public page that says whether the document is valid */
@@ -34,7 +34,15 @@ record DocumentPageWriter(DocumentWording chinese, DocumentWording english) {
         page.title(chinese.title() + " / " + english.title());
         page.head().appendElement("style").appendText(STYLE.replace('\n', ' '));
         Element body = page.body();
-        addBoth(body.appendElement("header").appendElement("h1"), DocumentWording::title);
+        Element header = body.appendElement("header");
+        addQrCode(header.appendElement("div").addClass("qr"), url); // first, so that no text can push it to page 2
+        addBoth(header.appendElement("h1"), DocumentWording::title);
+        addBoth(header.appendElement("div"), words -> words.text("issued.scan"));
+        header.appendElement("p")
+                .addClass("url")
+                .appendElement("a")
+                .attr("href", url)
+                .text(url);
         Validity validity = chinese.document().validity();
         if (validity != Validity.VALID && validity != Validity.NOT_YET_VALID) {
             addBoth(body.appendElement("div").addClass("warning"), words -> words.text("issued." + validity));
@@ -51,10 +59,6 @@ record DocumentPageWriter(DocumentWording chinese, DocumentWording english) {
                 table,
                 words -> words.text("issued.day"),
                 words -> words.document().issuedOn().toString());
-        Element footer = body.appendElement("footer");
-        addQrCode(footer.appendElement("div").addClass("qr"), url);
-        addBoth(footer.appendElement("div"), words -> words.text("issued.scan"));
-        footer.appendElement("p").appendElement("a").attr("href", url).text(url);
         return page;
     }
 
