@@ -69,10 +69,7 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
             list.add(new ListItem(serviceTexts.get("next." + step)));
         }
         if (list.getComponentCount() == 0) {
-            list.add(
-                    new ListItem(t("applied.next.check")),
-                    new ListItem(t("applied.next.decide")),
-                    new ListItem(t("applied.next.result")));
+            list.add(new ListItem(t("applied.next.decide")), new ListItem(t("applied.next.result")));
         }
         return list;
     }

@@ -67,7 +67,8 @@ public final class ErrorMessages {
     }
 
     public String title(EngineException error, Locale locale) {
-        return texts.find("refusal." + kind(error) + ".title", locale)
+        return texts.find("refusal." + error.code() + ".title", locale)
+                .or(() -> texts.find("refusal." + kind(error) + ".title", locale))
                 .orElseGet(() -> texts.getTranslation("refusal.failed.title", locale));
     }
 

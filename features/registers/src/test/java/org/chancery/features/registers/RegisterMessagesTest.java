@@ -7,13 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.EngineException;
 import org.chancery.features.registers.engine.RegistersModule;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +54,16 @@ class RegisterMessagesTest {
         }
         keys.removeAll(Set.of("registers.css", "registers.js")); // file names
         assertThat(keys).contains("load.same-person", "registers.title").isSubsetOf(keysOf(bundles));
+    }
+
+    @Test
+    void refusedEntryIsNotHeadedAsAMissingPermission() {
+        ErrorMessages errors = new ErrorMessages(new MessageBundles(MessageBundles.installed()), null, null);
+
+        assertThat(Stream.of("register.absent", "register.taken", "register.held", "register.custodian-only")
+                        .map(code -> errors.title(new EngineException.NotPermitted(code, Map.of()), Locale.ENGLISH)))
+                .containsExactly(
+                        "Not in the register", "Already in the register", "The entry is in use", "You may not do this");
     }
 
     @Test
