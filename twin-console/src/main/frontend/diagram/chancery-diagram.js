@@ -12,10 +12,12 @@ const LOWEST = 220;
 /** Task names are unreadable below this zoom, so the diagram opens at the active elements instead. */
 const MIN_READABLE_ZOOM = 0.6;
 const AROUND = 50;
+/** The type of our overlays, which excludes the buttons that open subprocesses. */
+const MARK = 'mark';
 
 /**
  * A BPMN diagram that highlights a case's active elements and the path it took. The mouse wheel scrolls the page, never
- * the diagram; buttons zoom.
+ * the diagram; buttons zoom. Each collapsed subprocess has its own plane, and one plane is shown at a time.
  */
 class ChanceryDiagram extends HTMLElement {
   /** @param {{xml: string, label: string, names: object, tokens: string[], passed: string[], incidents: string[], marks: object[]}} what */
@@ -29,8 +31,7 @@ class ChanceryDiagram extends HTMLElement {
     if (this.xml !== given.xml || !this.viewer) return; // superseded by a newer request
     this.mark(given);
     this.note(given.marks);
-    this.stands = (given.tokens ?? []).filter((id) => this.isWork(id));
-    this.here.hidden = this.stands.length === 0;
+    this.work = (given.tokens ?? []).filter((id) => this.isWork(id));
     this.fit();
   }
 
@@ -42,10 +43,15 @@ class ChanceryDiagram extends HTMLElement {
     this.setAttribute('aria-label', given.label);
     this.append(canvas, this.buttons(given.buttons));
     this.canvas = canvas;
+    canvas.addEventListener('click', ({ target }) => this.afterPlaneChange(target));
+    canvas.addEventListener('focusin', ({ target }) => this.reveal(target));
+    const translate = (text, { element } = {}) => (element ? given.buttons.open.replace('%s', () => element) : text);
     this.viewer?.destroy();
     this.viewer = new NavigatedViewer({
       container: canvas,
       zoomScroll: { enabled: false },
+      overlays: { defaults: { scale: { min: 1 } } },
+      additionalModules: [{ translate: ['value', translate] }],
       bpmnRenderer: {
         defaultFillColor: 'var(--diagram-fill)',
         defaultStrokeColor: 'var(--diagram-stroke)',
@@ -56,12 +62,18 @@ class ChanceryDiagram extends HTMLElement {
       for (const [id, name] of Object.entries(given.names ?? {})) {
         if (elementsById?.[id]) elementsById[id].name = name;
       }
+      // the first breadcrumb
+      for (const element of Object.values(elementsById ?? {})) {
+        if (element.$type === 'bpmn:Process') element.name = given.buttons.top;
+      }
     });
     // overlays keep their size, so fewer fit at a lower zoom (figures.css)
     this.viewer.on('canvas.viewbox.changed', ({ viewbox: { scale } }) => {
       this.dataset.zoom = scale < 0.25 ? 'far' : scale < MIN_READABLE_ZOOM ? 'middle' : 'near';
     });
+    this.viewer.on('root.set', ({ element }) => ([this.left, this.plane] = [this.plane, element]));
     await this.viewer.importXML(given.xml);
+    this.top = this.plane;
     this.resizes?.disconnect();
     this.resizes = new ResizeObserver(() => this.fit());
     this.resizes.observe(this);
@@ -74,11 +86,11 @@ class ChanceryDiagram extends HTMLElement {
     for (const [id, marker] of this.marked ?? []) {
       if (elements.get(id)) canvas.removeMarker(id, marker);
     }
-    overlays.clear();
+    overlays.remove({ type: MARK });
     this.marked = [
       ...passed.map((id) => [id, 'is-passed']),
-      ...tokens.map((id) => [id, 'is-token']),
-      ...incidents.map((id) => [id, 'is-stuck']),
+      ...this.withCollapsedParents(tokens).map((id) => [id, 'is-token']),
+      ...this.withCollapsedParents(incidents).map((id) => [id, 'is-stuck']),
     ].filter(([id]) => elements.get(id));
     for (const [id, marker] of this.marked) {
       canvas.addMarker(id, marker);
@@ -86,11 +98,38 @@ class ChanceryDiagram extends HTMLElement {
       const sign = document.createElement('span');
       sign.className = `diagram-sign ${marker}`;
       sign.textContent = marker === 'is-stuck' ? '!' : '';
-      overlays.add(id, { position: { top: -9, left: -9 }, html: sign });
+      overlays.add(id, MARK, { position: { top: -9, left: -9 }, scale: true, html: sign });
     }
   }
 
-  /** Elements in a collapsed subprocess or without a shape appear only in the text beside the diagram. */
+  /** Adds the collapsed subprocesses that hide these elements. */
+  withCollapsedParents(ids) {
+    const elements = this.viewer.get('elementRegistry');
+    const all = new Set(ids);
+    for (const id of all) {
+      const root = elements.get(id) && this.viewer.get('canvas').findRoot(id);
+      if (root?.type === 'bpmn:SubProcess') all.add(root.businessObject.id);
+    }
+    return [...all];
+  }
+
+  /** Fits the new plane, and moves the focus from the control that has just disappeared to the one that leads back. */
+  afterPlaneChange(control) {
+    if (!control.closest('.bjs-drilldown, a.bjs-crumb')) return;
+    this.zoomed = false;
+    this.fit();
+    const opener = `[data-container-id="${CSS.escape(this.left.businessObject.id)}"] .bjs-drilldown`;
+    const back = [...this.querySelectorAll(`a.bjs-crumb, ${opener}`)].findLast((one) => one.offsetParent);
+    back?.focus({ preventScroll: true });
+  }
+
+  /** Pans to a subprocess whose button got the keyboard's focus. */
+  reveal(control) {
+    if (!control.matches('.bjs-drilldown:focus-visible')) return;
+    this.viewer.get('canvas').scrollToElement(control.closest('[data-container-id]').dataset.containerId, AROUND);
+  }
+
+  /** Elements without a shape appear only in the text beside the diagram. */
   note(marks = []) {
     const elements = this.viewer.get('elementRegistry');
     for (const { element, tone, notes } of marks.filter((mark) => elements.get(mark.element))) {
@@ -107,7 +146,7 @@ class ChanceryDiagram extends HTMLElement {
       }
       // stays readable when zoomed out
       const position = { top: 0, left: (elements.get(element).width ?? 0) / 2 };
-      this.viewer.get('overlays').add(element, { position, scale: { min: 0.8 }, html });
+      this.viewer.get('overlays').add(element, MARK, { position, scale: { min: 0.8 }, html });
     }
   }
 
@@ -141,10 +180,21 @@ class ChanceryDiagram extends HTMLElement {
     return /Task$|Activity$/.test(this.viewer.get('elementRegistry').get(id)?.type ?? '');
   }
 
+  /** The open tasks in the plane that is shown, or the subprocesses that hide them. */
+  stands() {
+    const elements = this.viewer.get('elementRegistry');
+    const shapes = this.withCollapsedParents(this.work ?? []).map((id) => elements.get(id));
+    return shapes.filter((shape) => shape && this.viewer.get('canvas').findRoot(shape) === this.plane);
+  }
+
   /** Sets the initial viewport: the whole diagram if it is readable, otherwise the active elements. */
   fit() {
-    if (!this.viewer || this.offsetWidth === 0 || this.zoomed) return;
-    if (this.stands?.length && this.wholeScale() < MIN_READABLE_ZOOM) this.showStands();
+    if (!this.viewer) return;
+    const canvas = this.viewer.get('canvas');
+    this.here.hidden = this.stands().length === 0;
+    if (this.offsetWidth === 0 || this.zoomed) return;
+    canvas.resized(); // forgets the previous plane's size
+    if (!this.here.hidden && this.wholeScale() < MIN_READABLE_ZOOM) this.showStands();
     else this.showWhole();
   }
 
@@ -165,7 +215,8 @@ class ChanceryDiagram extends HTMLElement {
   showStands(asked = false) {
     this.zoomed = asked;
     const canvas = this.viewer.get('canvas');
-    const boxes = this.stands.map((id) => this.viewer.get('elementRegistry').get(id));
+    const boxes = this.stands();
+    if (boxes.length === 0) return;
     const left = Math.min(...boxes.map(({ x }) => x)) - AROUND;
     const top = Math.min(...boxes.map(({ y }) => y)) - AROUND;
     const right = Math.max(...boxes.map(({ x, width }) => x + width)) + AROUND;

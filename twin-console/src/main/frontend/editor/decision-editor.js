@@ -1,3 +1,5 @@
+import { EditorState, Prec, StateEffect } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
 import Modeler from 'dmn-js/lib/Modeler';
 import Viewer from 'dmn-js/lib/NavigatedViewer';
 import camunda from 'camunda-dmn-moddle/resources/camunda.json';
@@ -35,7 +37,10 @@ export class DecisionFileEditor {
     this.canvas = make('div', { class: 'decision-canvas' });
     this.said = make('p', { class: 'file-said', role: 'status' });
     host.append(this.bar, this.canvas, this.said);
-    this.drawing = afterDrawing(this.canvas, () => this.#decorate());
+    this.drawing = afterDrawing(this.canvas, () => {
+      this.canvas.querySelectorAll('.cm-editor').forEach(adaptFeelEditor);
+      this.#decorate();
+    });
     for (const type of ['click', 'focusin']) {
       this.canvas.addEventListener(type, ({ target }) => {
         const cell = target.closest('[data-row-id]');
@@ -170,6 +175,21 @@ export class DecisionFileEditor {
     const text = of([this.#selected, this.place()]).map((mark) => mark.text).join('\n');
     if (this.said.textContent !== text) this.said.textContent = text;
   }
+}
+
+/** Brackets are not closed automatically, because those of a range such as `[0..20)` need not match. */
+const CLOSE_ONLY_QUOTES = Prec.highest(EditorState.languageData.of(() => [{ closeBrackets: { brackets: ['"'] } }]));
+
+/**
+ * CodeMirror follows the layout's slot and takes its shadow root for its own. It then finds neither the focus nor the
+ * selection, and its styles do not apply.
+ */
+function adaptFeelEditor(editor) {
+  const view = EditorView.findFromDOM(editor);
+  if (!view || view.root === document) return;
+  view.setRoot(document);
+  view.dispatch({ effects: StateEffect.appendConfig.of(CLOSE_ONLY_QUOTES) });
+  if (view.hasFocus) view.focus(); // places the caret
 }
 
 const idsOfRule = (rule) => [rule, ...(rule.inputEntry ?? []), ...(rule.outputEntry ?? [])].map(({ id }) => id);

@@ -24,7 +24,7 @@ export class FormFileEditor {
     this.given = given;
     this.listener = listener;
     this.t = translator(given.words);
-    this.words = new FormTexts(given.texts, given.language);
+    this.words = new FormTexts(given.texts, given.language, given.sharedOptions);
     this.panel = new FormPanel(this);
     this.canvas = make('div', { class: 'form-canvas' });
     this.preview = make('div', { class: 'form-preview', hidden: '' });

@@ -65,6 +65,7 @@ export class FormPanel {
       for (const [property, words] of Object.entries(field._words ?? {})) {
         LANGUAGES.forEach((language) => this.#refill(nameOf(property, language), words[language]));
       }
+      this.#refillOptions(field);
     });
   }
 
@@ -116,7 +117,8 @@ export class FormPanel {
     const rows = (field.values ?? []).map((option, index) => {
       const value = this.#checked(`option-${index}`, option.value, (typed) => {
         if (!typed || field.values.some((other, at) => at !== index && other.value === typed)) return 'option.unusable';
-        change(index, { value: typed });
+        change(index, words.adoptingOption(field, { ...field.values[index], value: typed }));
+        this.#refillOptions(field);
       });
       const labels = LANGUAGES.map((language) => {
         const control = make('input', { lang: language.replace('_', '-') });
@@ -127,7 +129,10 @@ export class FormPanel {
       const remove = button(this.t('option.remove'), () => redraw(field.values.toSpliced(index, 1)));
       return make('div', { class: 'form-option' }, value, ...labels, remove);
     });
-    const add = () => redraw([...(field.values ?? []), this.board.freshOption(field.values ?? [])]);
+    const add = () => {
+      const others = field.values ?? [];
+      redraw([...others, words.adoptingOption(field, this.board.freshOption(others))]);
+    };
     return [...rows, button(this.t('option.add'), add, { id: 'field-option-add' })];
   }
 
@@ -260,6 +265,12 @@ export class FormPanel {
       row.append(make('p', { class: 'muted', id: `${control.id}-hint` }, hint));
     }
     return row;
+  }
+
+  #refillOptions(field) {
+    field.values?.forEach((option, index) =>
+      LANGUAGES.forEach((language) => this.#refill(`option-${index}-${language}`, option._words?.label?.[language])),
+    );
   }
 
   #refill(name, value) {

@@ -17,8 +17,15 @@ function keysOf(field) {
 const optionKey = (field, option) => `option.${field.key}.${option.value}`;
 
 export class FormTexts {
-  /** @param texts for each language, pairs of key and text */
-  constructor(texts, language) {
+  /** The keys of the option texts that only this form used when it was opened. */
+  #ownOptions = new Set();
+
+  /**
+   * @param texts for each language, pairs of key and text
+   * @param sharedOptions the keys of the option texts that other forms use
+   */
+  constructor(texts, language, sharedOptions) {
+    this.sharedOptions = sharedOptions;
     this.texts = Object.fromEntries(LANGUAGES.map((one) => [one, Object.fromEntries(texts[one] ?? [])]));
     this.language = language;
   }
@@ -29,6 +36,8 @@ export class FormTexts {
       const dressed = { ...field, _order: Object.keys(field), ...this.#looked(field, keysOf(field)) };
       if (field.components) dressed.components = field.components.map(dress);
       if (field.values) {
+        const keys = field.values.map((one) => optionKey(field, one));
+        keys.filter((key) => !this.sharedOptions.includes(key)).forEach((key) => this.#ownOptions.add(key));
         dressed.values = field.values.map((one) => ({ ...one, ...this.#looked(one, { label: optionKey(field, one) }) }));
       }
       return dressed;
@@ -36,8 +45,9 @@ export class FormTexts {
     return { ...schema, _order: Object.keys(schema), components: (schema.components ?? []).map(dress) };
   }
 
-  /** @returns the schema to store, and the texts that differ from the service's, by language */
+  /** @returns the schema to store, and the texts that differ from the service's, by language; empty if no longer used */
   parted(edited) {
+    const unused = new Set(this.#ownOptions);
     const texts = Object.fromEntries(LANGUAGES.map((language) => [language, {}]));
     const strip = ({ _words, _order = ['type', 'id', 'key', 'path'], ...rest }, keys) => {
       const kept = { ...Object.fromEntries(_order.map((property) => [property, undefined])), ...rest };
@@ -54,9 +64,12 @@ export class FormTexts {
       const kept = strip(field, keysOf(field));
       if (field.components) kept.components = field.components.map(part);
       if (field.values) kept.values = field.values.map((one) => strip(one, { label: optionKey(field, one) }));
+      field.values?.forEach((one) => unused.delete(optionKey(field, one)));
       return kept;
     };
-    return { schema: part(edited), texts };
+    const schema = part(edited);
+    unused.forEach((key) => LANGUAGES.forEach((language) => (texts[language][key] = '')));
+    return { schema, texts };
   }
 
   /** Returns a field's or option's text in one language. */
@@ -77,8 +90,18 @@ export class FormTexts {
 
   /** Reuses the service's existing texts for a key, for example if another form has the same field. */
   adopting(field) {
-    let adopted = { _words: field._words };
-    for (const [property, key] of Object.entries(keysOf(field))) {
+    const values = field.values?.map((one) => this.adoptingOption(field, one));
+    return { ...this.#adopted(field, keysOf(field)), ...(values && { values }) };
+  }
+
+  /** Returns the option with the service's existing label for its field and value, if there is one. */
+  adoptingOption(field, option) {
+    return { ...option, ...this.#adopted(option, { label: optionKey(field, option) }) };
+  }
+
+  #adopted(holder, keys) {
+    let adopted = { _words: holder._words };
+    for (const [property, key] of Object.entries(keys)) {
       const known = this.#known(key);
       if (Object.keys(known).length > 0) adopted = { ...adopted, ...this.saying(adopted, property, known) };
     }

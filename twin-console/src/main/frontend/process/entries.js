@@ -1,4 +1,6 @@
 import { SelectEntry, TextAreaEntry, TextFieldEntry } from '@bpmn-io/properties-panel';
+import { Fragment, h } from '@bpmn-io/properties-panel/preact';
+import { useEffect } from '@bpmn-io/properties-panel/preact/hooks';
 import { useService } from 'bpmn-js-properties-panel';
 
 /**
@@ -29,6 +31,16 @@ function Entry({ element, id, field }) {
   const options = [['', t('<none>')], ...Object.entries(field.options)];
   if (!options.some(([known]) => known === value)) options.push([value, value]);
   return SelectEntry({ ...common, getOptions: () => options.map(([value, label]) => ({ value, label })) });
+}
+
+/** Offers values in a text entry, which still accepts any other. */
+export const suggesting = (original, values) => ({ ...original, values, original: original.component, component: Suggesting });
+
+function Suggesting(props) {
+  const list = `${props.id}-suggestions`;
+  useEffect(() => document.getElementById(`bio-properties-panel-${props.id}`)?.setAttribute('list', list));
+  const options = Object.keys(props.values).map((value) => h('option', { value }));
+  return h(Fragment, {}, h('datalist', { id: list }, options), h(props.original, props));
 }
 
 /** Removes options from one of the library's select entries, unless the file currently uses them. */

@@ -1,6 +1,6 @@
 import { Group } from '@bpmn-io/properties-panel';
 import { is, isAny } from 'bpmn-js/lib/util/ModelUtil';
-import { entry, without } from './entries.js';
+import { entry, suggesting, without } from './entries.js';
 import { property, setProperty } from './extension.js';
 import { otherName } from './names.js';
 
@@ -26,6 +26,8 @@ const UNSUPPORTED_OPTIONS = [
 /** A template has fields of its own for these. */
 const TEMPLATED_GROUPS = camunda('Implementation', 'Form');
 
+const SETTINGS = 'ElementTemplates__CustomProperties';
+
 const definition = ({ eventDefinitions }, type) => eventDefinitions?.find((one) => is(one, type));
 
 /** Adapts the Camunda 7 properties panel: removes unsupported entries and adds this engine's own properties. */
@@ -43,10 +45,14 @@ class Panel {
       const shown = groups
         .filter(({ id }) => !HIDDEN_GROUPS.includes(id) && !(template && TEMPLATED_GROUPS.includes(id)))
         .map((group) => ({ ...this.adapted(group, element, template), translate: this.t }));
-      const entries = this.ownProperties(element, template);
+      const own = this.ownProperties(element, template);
+      const group = (id, label, entries) => ({ id, label: this.t(label), component: Group, entries, translate: this.t });
+      const [settings, rules] = [own.filter((one) => one.setting), own.filter((one) => !one.setting)];
+      const templated = shown.find(({ id }) => id === SETTINGS);
+      templated?.entries.push(...settings);
+      const added = [group(SETTINGS, 'Custom properties', templated ? [] : settings), group('office', 'own.office', rules)];
       const last = shown.findLastIndex(({ id }) => /^general|^ElementTemplates|Implementation$|Assignment$|Form$/.test(id));
-      const office = { id: 'office', label: this.t('own.office'), component: Group, entries, translate: this.t };
-      return entries.length > 0 ? shown.toSpliced(last + 1, 0, office) : shown;
+      return shown.toSpliced(last + 1, 0, ...added.filter(({ entries }) => entries.length > 0));
     };
   }
 
@@ -70,12 +76,18 @@ class Panel {
     const { id } = original;
     if (HIDDEN_ENTRIES.test(id)) return [];
     if (id === 'name' && this.given.names && is(element, 'names:Named')) return [original, this.translation(element)];
+    if (original.property?.suggestions) return [this.suggested(original, original.property.suggestions)];
     if (id === 'candidateGroups') return template ? [] : [this.whose(element)];
     if (id === 'decisionRef') return [this.reference(element, id, 'decisions')];
     if (id === 'calledElement') return [this.attribute(element, id, { options: this.given.offers.processes })];
     if (/Parameter-\d+-scriptValue$/.test(id)) return [this.feel(element, id, original.script)];
     const [, refused] = UNSUPPORTED_OPTIONS.find(([ids]) => ids.test(id)) ?? [];
     return [refused ? without(original, refused) : original];
+  }
+
+  /** @param offer the name of a list of values, if any */
+  suggested(original, offer) {
+    return offer ? suggesting(original, this.given.offers[offer]) : original;
   }
 
   update(element, changes, target = element.businessObject) {
@@ -153,7 +165,7 @@ class Panel {
     });
   }
 
-  /** As extension-properties.json lists them. */
+  /** As extension-properties.json lists them. Those of one built-in task are its settings. */
   ownProperties(element, template) {
     const owner = element.businessObject.processRef ?? element.businessObject;
     const worked = definition(owner, 'bpmn:MessageEventDefinition') ?? owner;
@@ -162,14 +174,15 @@ class Panel {
     return this.given.properties
       .filter((one) => !templated(one.name) && fits(one))
       .filter(({ name }, at, all) => all.findIndex((one) => one.name === name) === at)
-      .map(({ name, choices, pattern }) =>
-        this.field(`office-${name}`, `property.${name}`, {
+      .map(({ name, choices, suggestions, pattern, when }) => {
+        const field = this.field(`office-${name}`, `property.${name}`, {
           options: choices && this.given.offers[choices],
           get: () => property(owner, name)?.value,
           set: (value) => setProperty(this.injector, element, owner, name, value),
           validate: (value) => (value && pattern && !new RegExp(pattern).test(value) ? this.t('own.pattern') : undefined),
-        }),
-      );
+        });
+        return { ...this.suggested(field, suggestions), setting: Boolean(when?.['camunda:delegateExpression']) };
+      });
   }
 }
 

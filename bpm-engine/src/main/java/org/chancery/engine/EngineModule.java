@@ -35,7 +35,9 @@ public interface EngineModule {
      * {@link org.chancery.engine.model.DeploymentExtension}.
      *
      * <p>For the workbench, the module provides the texts {@code edit.kind.SUFFIX} and {@code edit.rules.SUFFIX}, and the
-     * resource {@code META-INF/chancery/template.SUFFIX}: a new file, in which {@code %1$s} stands for its name.
+     * resource {@code META-INF/chancery/template.SUFFIX}: a new file, in which {@code %1$s} stands for its name
+     * and {@code %2$s} for the draft's first department. {@code template.SUFFIX_en.properties} and
+     * {@code template.SUFFIX_zh_CN.properties} beside it may hold texts to add to the pack.
      */
     default Set<String> declarationSuffixes() {
         return Set.of();

@@ -15,7 +15,8 @@ public record TemplateDescriptor(String name, Shape shape, List<Property> proper
      * An extension property. Its label is the text {@code property.NAME}, and its error {@code model.template.NAME}.
      *
      * @param pattern the regular expression that the whole value must match
-     * @param choices the name of the editor's list of values; empty for free text
+     * @param choices the name of the editor's list of values; empty for free text. A declaration suffix, such as
+     *     {@code .register}, suggests the draft's declarations and allows other values.
      */
     public record Property(String name, String pattern, boolean required, String choices) {
 

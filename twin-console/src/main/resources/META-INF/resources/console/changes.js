@@ -16,6 +16,7 @@ function centre(diagram, elements) {
   const canvas = diagram.viewer.get('canvas');
   const root = canvas.findRoot(elements[0]);
   if (root && root !== canvas.getRootElement()) canvas.setRootElement(root);
+  elements = elements.filter((one) => canvas.findRoot(one) === root);
   const corners = elements.flatMap(
     (one) => one.waypoints ?? [one, { x: one.x + one.width, y: one.y + one.height }],
   );
@@ -42,6 +43,12 @@ function follow(leader, follower) {
   leader.viewer.on('canvas.viewbox.changed', () => {
     const canvas = follower.viewer?.get('canvas');
     if (!canvas || leader.following || follower.offsetWidth === 0) return;
+    const shown = leader.viewer.get('canvas').getRootElement();
+    const plane = shown === leader.top ? follower.top : canvas.findRoot(shown.id);
+    if (!plane) return; // only the leader's revision has this subprocess
+    follower.following = true;
+    if (plane !== canvas.getRootElement()) canvas.setRootElement(plane);
+    follower.following = false;
     const { x, y, width, height } = leader.viewer.get('canvas').viewbox();
     const own = canvas.viewbox();
     follower.zoomed = leader.zoomed;

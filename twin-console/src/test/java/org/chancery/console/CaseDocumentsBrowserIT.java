@@ -61,6 +61,35 @@ class CaseDocumentsBrowserIT {
     }
 
     @Test
+    void collapsedSubprocessOpensByMouseAndKeyboard() {
+        String number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
+        Page page = console.openAs("registrar", "en", ColorScheme.LIGHT, 1440, 900);
+        page.navigate("case/" + number);
+        Locator open = page.getByTitle("Open “Check identities and particulars”");
+        Locator inside = page.locator(".is-passed[data-element-id=checkName]");
+        Locator back = page.locator(".bjs-breadcrumbs a");
+        page.getByLabel("Show the whole diagram").click();
+        assertThat(open).isVisible();
+        ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+        screens.check(page, "case-collapsed", "en");
+        open.click();
+        assertThat(inside).isInViewport();
+        screens.check(page, "case-subprocess", "en");
+        back.click();
+        assertThat(page.locator(".is-token[data-element-id=register]")).isInViewport();
+
+        assertThat(open).isFocused();
+        page.keyboard().press("Enter");
+        assertThat(inside).isInViewport();
+        assertThat(back).isFocused();
+        page.keyboard().press("Enter");
+        assertThat(inside).isHidden();
+        page.keyboard().press("Tab");
+        assertThat(page.locator(".djs-shape[data-element-id=issue]")).isInViewport();
+        Assertions.assertThat(screens.findings()).isEmpty();
+    }
+
+    @Test
     void clerkDraftsAttachesAndCommentsByKeyboardAndContinuesAtAnotherMachine() {
         String number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
         Actor registrar = RegistrationCaseFixture.actor(console, "registrar");

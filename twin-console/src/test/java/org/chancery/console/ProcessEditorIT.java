@@ -152,11 +152,11 @@ class ProcessEditorIT {
     private void checkViewingCreatesNoRevision(ProcessEditorPage modeler) {
         Page page = modeler.page();
         assertThat(page.locator(".bjs-powered-by")).isVisible();
-        modeler.shape("issue").click();
+        modeler.shape("setSupplementDue").click();
         assertThat(modeler.property("implementationType").locator("option"))
                 .hasText(new String[] {"（无）", "内置作业", "外部程序"});
         page.locator("[data-tool=simulate]").click();
-        page.locator(".bts-context-pad[title=触发事件]").first().dispatchEvent("click");
+        page.locator("[data-container-id=applied] .bts-context-pad[title=触发事件]").dispatchEvent("click");
         assertThat(page.locator(".bts-scopes .bts-scope")).hasCount(1);
         page.locator("[data-tool=simulate]").click();
         page.locator("[data-tab=timeline]").click();

@@ -83,6 +83,13 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         Object width = page.evaluate("document.querySelector('chancery-diagram').viewer.get('canvas').viewbox().width");
         page.locator(".side-before .diagram-buttons button").nth(1).click();
         page.waitForFunction(IN_SYNC, ((Number) width).doubleValue() * 1.2);
+
+        page.locator(".side-after [data-container-id=check] .bjs-drilldown").press("Enter");
+        assertThat(page.locator(".side-before .djs-shape[data-element-id=checkName]"))
+                .isVisible();
+        sentence(page, "was moved").click();
+        assertThat(page.locator(".side-before .djs-shape[data-element-id=invoiceQuota]"))
+                .isVisible();
     }
 
     private void checkSharedLink(Page page, String link) {

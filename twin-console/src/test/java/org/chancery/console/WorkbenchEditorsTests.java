@@ -3,6 +3,8 @@ package org.chancery.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Keyboard;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
@@ -61,6 +63,85 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
                 .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
         String origin = page.url().substring(0, page.url().indexOf("/workbench"));
         assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));
+    }
+
+    @Test
+    void typedFeelKeepsItsOrderAndCanBeSelected() {
+        Page page = openNewDraft(TABLE);
+        Locator cell = page.locator("td[data-element-id='general-low-risk']");
+        for (String feel : List.of("< 20", "[0..20)")) {
+            cell.click();
+            page.keyboard().press("Control+a");
+            page.keyboard().type(feel, new Keyboard.TypeOptions().setDelay(60));
+            assertThat(cell.locator(".cm-content")).hasText(feel);
+            page.keyboard().press("Enter");
+        }
+        page.locator("th.input-cell").first().dblclick();
+        Locator expression = page.locator(".input-edit .cm-content");
+        expression.click();
+        page.keyboard().press("Control+a");
+        page.keyboard().type("weight", new Keyboard.TypeOptions().setDelay(60));
+        assertThat(expression).hasText("weight");
+        page.locator(".input-edit .dms-input-label").click();
+        page.keyboard().press("Control+a");
+        page.keyboard().type("In kg", new Keyboard.TypeOptions().setDelay(60));
+        screens.screenshot(page, "edit-column-en");
+        page.locator(".file-bar").click();
+        DraftEditorPage.open(page, FORM);
+        assertThat(files().texts().get(TABLE)).contains(">[0..20)<", ">weight<", "label=\"In kg\"");
+    }
+
+    @Test
+    void optionsReuseExistingLabelsAndLeaveNoUnusedOnes() {
+        Page page = openNewDraft(FORM);
+        page.locator("[data-add='radio']").click();
+        type(page, "#field-key", "action");
+        type(page, "#field-option-0", "new");
+        type(page, "#field-option-0-en", "New licence");
+        page.locator("#field-option-add").click();
+        type(page, "#field-option-1", "renew");
+        type(page, "#field-option-1-en", "Renew");
+        page.locator("#field-option-add").click();
+
+        DraftEditorPage.open(page, "est-register.form");
+        page.locator("[data-add='radio']").click();
+        type(page, "#field-option-0", "new");
+        type(page, "#field-key", "action");
+        assertThat(page.locator("#field-option-0-en")).hasValue("New licence");
+        page.locator("#field-option-add").click();
+        type(page, "#field-option-1", "renew");
+        assertThat(page.locator("#field-option-1-en")).hasValue("Renew");
+
+        DraftEditorPage.open(page, FORM);
+        assertThat(files().texts().get(ENGLISH)).contains("option.action.option3=");
+        page.locator(".form-canvas .fjs-element:has(> .fjs-form-field-radio)")
+                .last()
+                .click();
+        type(page, "#field-option-1", "extend");
+        type(page, "#field-option-2", "revoke");
+        DraftEditorPage.open(page, TABLE);
+        assertThat(files().texts().get(ENGLISH).lines().filter(line -> line.startsWith("option.action.")))
+                .containsExactlyInAnyOrder(
+                        "option.action.new=New licence",
+                        "option.action.renew=Renew",
+                        "option.action.extend=Renew",
+                        "option.action.revoke=New option");
+    }
+
+    private Page openNewDraft(String file) {
+        drafts = console.bean(Engine.class).service(DraftService.class);
+        analyst = RegistrationCaseFixture.actor(console, "analyst");
+        id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "Typing");
+        Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(DraftTab.EDIT.url(id, "file", file));
+        DraftEditorPage.awaitEditor(page, file);
+        return page;
+    }
+
+    private static void type(Page page, String input, String text) {
+        page.locator(input).press("Control+a");
+        page.keyboard().type(text);
+        page.keyboard().press("Tab");
     }
 
     private void moveThreshold(Page page) {

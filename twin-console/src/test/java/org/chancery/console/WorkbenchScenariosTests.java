@@ -1,5 +1,8 @@
 package org.chancery.console;
 
+import org.awaitility.Awaitility;
+import java.util.ArrayList;
+import java.time.Duration;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,9 +80,15 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
 
     private static void assertShown(Page page, ScenarioService.Coverage reached) {
         Locator drawn = page.locator("#coverage .is-passed[data-element-id]");
-        assertThat(drawn).hasCount(reached.forFile("est.bpmn").ids().size());
-        assertThat(ids(drawn, "data-element-id"))
-                .isEqualTo(reached.forFile("est.bpmn").ids());
+        Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+ List<String> shown = new ArrayList<>(ids(drawn, "data-element-id"));
+ for (String subprocess : List.of("check", "issue", "updateResults")) {
+ page.locator("#coverage [data-container-id=" + subprocess + "] .bjs-drilldown").dispatchEvent("click");
+ shown.addAll(ids(drawn, "data-element-id"));
+ page.locator("#coverage a.bjs-crumb").first().dispatchEvent("click");
+ }
+ assertThat(shown).containsExactlyInAnyOrderElementsOf(reached.forFile("est.bpmn").ids());
+ });
         assertThat(ids(page.locator("#coverage tr[data-tone=good]"), "data-rule"))
                 .isNotEmpty()
                 .isEqualTo(reached.parts().stream()

@@ -107,7 +107,11 @@ final class RecordedCase {
                 versions.add(transition.version());
             }
             case "decision" -> decisions.add(transition);
-            case "variable" -> transition.assignments().forEach(this::add);
+            case "variable" -> {
+if (!transition.text("mapping").equals("input")) { // a simulation computes these itself
+transition.assignments().forEach(this::add);
+}
+}
             case "status" -> {
                 status = Status.valueOf(transition.fact("status"));
                 add(new StepEffect.StatusSet(status));

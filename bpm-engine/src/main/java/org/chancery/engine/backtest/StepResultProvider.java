@@ -211,7 +211,6 @@ final class StepResultProvider {
     private List<StepEffect> replayEffects(ProcessNode node, RecordedCase.Activity activity, Instant now) {
         ElementDetails original = originalModel.detail(node);
         List<StepEffect> effects = new ArrayList<>(activity.effects);
-        original.inputs().keySet().forEach(name -> removeFirst(effects, name));
         original.outputs().keySet().forEach(name -> removeFirst(effects.reversed(), name));
         if (effects.stream().anyMatch(StepEffect.ClockStarted.class::isInstance)) { // the deadlines are recalculated
             effects.removeIf(effect -> effect instanceof StepEffect.DeadlinesSet

@@ -87,7 +87,11 @@ public class BpmnViewer extends Component {
                         "here",
                         getTranslation("diagram.here"),
                         "whole",
-                        getTranslation("diagram.whole"))));
+                        getTranslation("diagram.whole"),
+                        "open",
+                        getTranslation("diagram.open", "%s"),
+                        "top",
+                        getTranslation("diagram.top"))));
         state.putAll(overlays);
         // store the promise for scripts that add to the rendered diagram
         getElement().executeJs("this.drawn = this.show($0)", JSON.writeValueAsString(state));

@@ -185,8 +185,7 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
 
     private void addFile(DraftFileTemplate kind, String name) {
         afterFlush(() -> {
-            Map<String, String> files = kind.createFiles(name);
-            files.keySet().removeAll(currentDraft.files().texts().keySet());
+            Map<String, String> files = kind.createFiles(name, currentDraft.files());
             if (tryExecute(() -> currentDraft.save(files, Set.of()))) {
                 navigateToFile(kind.fileName(name));
             }

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
+import org.chancery.engine.ModelFiles;
 
 /**
  * A type of file that can be added to a draft, with its initial content. The file's name is also its key.
@@ -74,16 +76,17 @@ record DraftFileTemplate(String id, String suffix, String text) {
     static List<DraftFileTemplate> all() {
         List<DraftFileTemplate> all = new ArrayList<>(List.of(FORM, DECISION, PROCESS));
         for (String suffix : EngineModules.collect(EngineModule::declarationSuffixes)) {
-            try (InputStream in = DraftFileTemplate.class.getResourceAsStream("/META-INF/chancery/template" + suffix)) {
-                if (in != null) {
-                    all.add(new DraftFileTemplate(
-                            suffix, suffix, new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            read(suffix).ifPresent(text -> all.add(new DraftFileTemplate(suffix, suffix, text)));
         }
         return all;
+    }
+
+    private static Optional<String> read(String suffix) {
+        try (InputStream in = DraftFileTemplate.class.getResourceAsStream("/META-INF/chancery/template" + suffix)) {
+            return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Accepts only names that need no escaping in XML or JSON. */
@@ -95,13 +98,30 @@ record DraftFileTemplate(String id, String suffix, String text) {
         return name + suffix;
     }
 
-    /** Returns the content by file name. A process includes its text files. */
-    Map<String, String> createFiles(String name) {
-        Map<String, String> files = new HashMap<>(Map.of(fileName(name), text.formatted(name)));
+    /** Returns the new and changed files by name, including text files. The draft's existing texts are kept. */
+    Map<String, String> createFiles(String name, ModelFiles draft) {
+        String department =
+                ProcessEditorOptions.candidateGroups(draft).findFirst().orElse("");
+        Map<String, String> files = new HashMap<>(Map.of(fileName(name), text.formatted(name, department)));
         if (this == PROCESS) {
             files.put(name + "_en.properties", "title=" + name + "\n");
             files.put(name + "_zh_CN.properties", "title=" + name + "\n");
         }
+        files.keySet().removeAll(draft.texts().keySet());
+        if (ModelFiles.isDeclaration(fileName(name))) {
+            files.putAll(addTexts(name, ProcessTextFiles.ofForm(draft.with(files), fileName(name))));
+        }
         return files;
+    }
+
+    private Map<String, String> addTexts(String name, ProcessTextFiles pack) {
+        Map<String, Map<String, String>> added = new HashMap<>();
+        pack.entriesByLanguage().forEach((language, existing) -> {
+            String initial = read(suffix + "_" + language + ".properties").orElse("");
+            Map<String, String> texts = new PropertiesDocument(initial.formatted(name)).texts();
+            existing.forEach(entry -> texts.remove(entry.getFirst()));
+            added.put(language, texts);
+        });
+        return pack.apply(added);
     }
 }

@@ -31,7 +31,7 @@ record ElementTemplateWriter(List<TemplateDescriptor> installed) {
             template.properties().stream()
                     .filter(TemplateDescriptor.Property::required)
                     .forEach(property -> {
-                        String type = property.choices().isEmpty() ? "String" : "Dropdown";
+                        String type = property.choices().isEmpty() || isSuggested(property) ? "String" : "Dropdown";
                         withChoices(addField(fields, type, "camunda:property", property.name()), property)
                                 .put("label", "property." + property.name())
                                 .putObject("constraints")
@@ -60,7 +60,13 @@ record ElementTemplateWriter(List<TemplateDescriptor> installed) {
     }
 
     private static ObjectNode withChoices(ObjectNode json, TemplateDescriptor.Property property) {
-        return property.choices().isEmpty() ? json : json.put("choices", property.choices());
+        return property.choices().isEmpty()
+                ? json
+                : json.put(isSuggested(property) ? "suggestions" : "choices", property.choices());
+    }
+
+    private static boolean isSuggested(TemplateDescriptor.Property property) {
+        return property.choices().startsWith(".");
     }
 
     private static String call(TemplateDescriptor template) {

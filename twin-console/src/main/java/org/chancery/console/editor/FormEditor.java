@@ -20,11 +20,13 @@ final class FormEditor extends DraftFileEditor {
 
     @Override
     EditorConfig createConfig(ModelFiles files, String file) {
-        return createConfig(ProcessTextFiles.ofForm(files, file), options(files));
+        return createConfig(ProcessTextFiles.ofForm(files, file), options(files, file));
     }
 
-    private Map<String, Object> options(ModelFiles files) {
+    private Map<String, Object> options(ModelFiles files, String file) {
         return Map.of(
+                "sharedOptions",
+                DraftDeclarations.findOptionKeys(files, file),
                 "sayings",
                 ProcessEditorOptions.messagesWithPrefix("org.chancery.console.messages", "form.", language()),
                 "fresh",

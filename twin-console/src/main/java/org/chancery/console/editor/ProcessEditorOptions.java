@@ -44,9 +44,9 @@ final class ProcessEditorOptions {
         for (CaseService.Status status : CaseService.Status.values()) {
             statuses.put(status.name(), statusTexts.get(status.name()));
         }
-        Map<String, Map<String, String>> choices = Map.of(
+        Map<String, Map<String, String>> choices = new TreeMap<>(Map.of(
                 "forms",
-                DraftDeclarations.findForms(files),
+                DraftDeclarations.findForms(files, ".form"),
                 "decisions",
                 DraftDeclarations.find(files.filterBySuffix(".dmn").values(), "decision"),
                 "processes",
@@ -58,7 +58,10 @@ final class ProcessEditorOptions {
                 "caseDeadlines",
                 new TreeMap<>(Map.of("PROMISED", messages.get("own.promisedDue"), "BOTH", messages.get("own.bothDue"))),
                 "yesOrNo",
-                new TreeMap<>(Map.of("true", messages.get("own.yes"), "false", messages.get("own.no"))));
+                new TreeMap<>(Map.of("true", messages.get("own.yes"), "false", messages.get("own.no")))));
+        for (String suffix : EngineModules.collect(EngineModule::declarationSuffixes)) {
+            choices.put(suffix, DraftDeclarations.findForms(files, suffix));
+        }
         return Map.of(
                 "language", language.getLanguage(),
                 "words", messages,
@@ -67,14 +70,18 @@ final class ProcessEditorOptions {
                 "offers", choices);
     }
 
+    /** Returns the departments of the draft's user tasks, in file order. */
+    static Stream<String> candidateGroups(ModelFiles files) {
+        return files.filterBySuffix(".bpmn").values().stream()
+                .flatMap(process -> CANDIDATE_GROUP.matcher(process).results())
+                .map(found -> found.group(1));
+    }
+
     /** Returns the departments that have a display name, an account or a task in the draft. */
     private static Map<String, String> departments(ModelFiles files, Set<String> staffed, Locale language) {
         Map<String, String> departments = messagesWithPrefix("org.chancery.console.messages", "org.", language);
         departments.remove("public");
-        Stream<String> referenced = files.filterBySuffix(".bpmn").values().stream()
-                .flatMap(process -> CANDIDATE_GROUP.matcher(process).results())
-                .map(found -> found.group(1));
-        Stream.concat(staffed.stream(), referenced).forEach(code -> departments.putIfAbsent(code, code));
+        Stream.concat(staffed.stream(), candidateGroups(files)).forEach(code -> departments.putIfAbsent(code, code));
         return departments;
     }
 

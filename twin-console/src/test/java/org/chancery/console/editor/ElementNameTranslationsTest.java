@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class ElementNameTranslationsTest {
 
-    private static final ModelFiles FILES =
-            ModelFiles.of(DraftFileTemplate.PROCESS.createFiles("p")).with(Map.of("p_en.properties", """
+    private static final ModelFiles FILES = ModelFiles.of(
+                    DraftFileTemplate.PROCESS.createFiles("p", ModelFiles.of(Map.of())))
+            .with(Map.of("p_en.properties", """
             # The steps \\
             element.a = First \\
                 step

@@ -21,8 +21,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ProcessEditorOptionsTest {
 
-    private static final ModelFiles FILES = ModelFiles.of(DraftFileTemplate.FORM.createFiles("asks"))
-            .with(DraftFileTemplate.DECISION.createFiles("decides"))
+    private static final ModelFiles EMPTY = ModelFiles.of(Map.of());
+    private static final ModelFiles FILES = ModelFiles.of(DraftFileTemplate.FORM.createFiles("asks", EMPTY))
+            .with(DraftFileTemplate.DECISION.createFiles("decides", EMPTY))
             .with(Map.of("broken.dmn", "<!DOCTYPE a><a", "broken.form", "{"))
             .with(Map.of("p.bpmn", "<userTask c:candidateGroups='parks'/><userTask c:candidateGroups='${who}'/>"));
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
@@ -23,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,6 +36,7 @@ import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.features.registers.ParcelPack;
@@ -425,8 +428,15 @@ class RegisterConsoleIT {
         page.locator("#new-name").fill("wells");
         page.locator("#add-file").click();
         page.locator(".file-editor > [data-ready='wells.register']").waitFor();
-        assertThat(page.locator("#edit-findings")).containsText("The register has no custodian");
+        ModelFiles added = drafts.files(analyst, drafts.get(analyst, draft).latestRevision());
+        assertThat(engine.service(ModelCheckService.class).check(analyst, added))
+                .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
+        assertThat(page.locator(".form-canvas label")).hasText("Entry number");
         page.locator(".edit-rules summary").click();
+        assertThat(page.locator(".edit-rules")).containsText("document.licence.title");
+        page.locator("#declaration-rules").fill("{\"key\": \"number\"}");
+        page.locator("#save-rules").click();
+        assertThat(page.locator("#edit-findings")).containsText("The register has no custodian");
         page.locator("#declaration-rules").fill("{\n\"key\": number}");
         page.locator("#save-rules").click();
         assertThat(page.locator(".edit-rules .edit-problem")).containsText("near line 2");
@@ -459,6 +469,43 @@ class RegisterConsoleIT {
         page.locator(".file-choice input[type=file]")
                 .setInputFiles(new FilePayload("bylaws.register", "application/octet-stream", BYLAWS.getBytes(UTF_8)));
         assertThat(page.locator(".file-choice li > code")).hasText("bylaws.register");
+    }
+
+    @Test
+    void registerStepSuggestsTheDraftsRegistersAndKeepsItsValuesInSettings() {
+        DraftService drafts = engine.service(DraftService.class);
+        Actor analyst = actor("analyst");
+        String draft = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "Steps");
+        drafts.save(analyst, new ModelRevisionRef.DraftRevision(draft, 1), Map.of("bylaws.register", BYLAWS), Set.of());
+        Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(DraftTab.EDIT.url(draft, "file", "est.bpmn", "element", "checkName"));
+        page.locator("chancery-process-editor[data-ready]").waitFor();
+        Locator settings = page.locator("[data-group-id=group-ElementTemplates__CustomProperties]");
+        Locator register = settings.getByLabel("Register", new Locator.GetByLabelOptions().setExact(true));
+        String suggestions = "input => [...input.list?.options ?? []].map(option => option.value).join()";
+        assertThat(register).isVisible();
+        assertThat((String) register.evaluate(suggestions)).contains("bylaws");
+
+        page.locator("[data-tool=step]").click();
+        page.locator("[data-id='org.chancery.createEntry']").click();
+        page.keyboard().press("Control+a");
+        page.keyboard().type("Enter it");
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".djs-shape.selected")).containsText("Enter it");
+        assertThat(register).isEmpty();
+        assertThat((String) register.evaluate(suggestions)).contains("bylaws");
+        register.pressSequentially("elsewhere");
+        settings.getByLabel("Personal values").pressSequentially("keeper=applicantName");
+        page.keyboard().press("Tab");
+        screens.screenshot(page, "register-step-en");
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(
+                                drafts.files(analyst, drafts.get(analyst, draft).latestRevision())
+                                        .texts()
+                                        .get("est.bpmn"))
+                        .contains(
+                                "name=\"registerName\" value=\"elsewhere\"",
+                                "name=\"personalValues\" value=\"keeper=applicantName\""));
     }
 
     @Test

@@ -45,7 +45,8 @@ record RegisterTask(
 
     private static final String MAPPINGS = "(?s).{1,4000}";
 
-    private static final Property REGISTER = Property.required("registerName", TemplateProperties.CODE);
+    private static final Property REGISTER =
+            Property.required("registerName", TemplateProperties.CODE).withChoices(".register");
     private static final Property KEY = Property.required("entryKey", TemplateProperties.VARIABLE);
     private static final Property VALUES = Property.optional("entryValues", MAPPINGS);
     private static final Property PERSONAL = Property.optional("personalValues", MAPPINGS);
