@@ -1,19 +1,19 @@
 package org.chancery.console;
 
-import org.awaitility.Awaitility;
-import java.util.ArrayList;
-import java.time.Duration;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
@@ -81,14 +81,17 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
     private static void assertShown(Page page, ScenarioService.Coverage reached) {
         Locator drawn = page.locator("#coverage .is-passed[data-element-id]");
         Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
- List<String> shown = new ArrayList<>(ids(drawn, "data-element-id"));
- for (String subprocess : List.of("check", "issue", "updateResults")) {
- page.locator("#coverage [data-container-id=" + subprocess + "] .bjs-drilldown").dispatchEvent("click");
- shown.addAll(ids(drawn, "data-element-id"));
- page.locator("#coverage a.bjs-crumb").first().dispatchEvent("click");
- }
- assertThat(shown).containsExactlyInAnyOrderElementsOf(reached.forFile("est.bpmn").ids());
- });
+            List<String> shown = new ArrayList<>(ids(drawn, "data-element-id"));
+            for (String subprocess : List.of("check", "issue", "updateResults")) {
+                page.locator("#coverage [data-container-id=" + subprocess + "] .bjs-drilldown")
+                        .dispatchEvent("click");
+                shown.addAll(ids(drawn, "data-element-id"));
+                page.locator("#coverage a.bjs-crumb").first().dispatchEvent("click");
+            }
+            assertThat(shown)
+                    .containsExactlyInAnyOrderElementsOf(
+                            reached.forFile("est.bpmn").ids());
+        });
         assertThat(ids(page.locator("#coverage tr[data-tone=good]"), "data-rule"))
                 .isNotEmpty()
                 .isEqualTo(reached.parts().stream()

@@ -80,7 +80,7 @@ class StarterServiceTemplateIT {
                                             "\\${readDate}\"><bpmn:extensionElements><camunda:properties><camunda:property name=\"dateIn\" value=\"day\"/></camunda:properties>")));
             assertThat(checks.check(ANALYST, untimed).errors())
                     .extracting(finding -> finding.code())
-                    .containsExactly("service.no-clock");
+                    .containsExactly("data.never-set", "service.no-clock"); // the task's due date is the clock's
 
             RETRY.run(() -> engine.models().deploy(ANALYST, "stall", stall.resources()));
             assertThat(engine.models().services().getLast().titles())

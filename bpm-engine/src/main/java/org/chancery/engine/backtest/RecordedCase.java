@@ -108,10 +108,10 @@ final class RecordedCase {
             }
             case "decision" -> decisions.add(transition);
             case "variable" -> {
-if (!transition.text("mapping").equals("input")) { // a simulation computes these itself
-transition.assignments().forEach(this::add);
-}
-}
+                if (!transition.text("mapping").equals("input")) { // a simulation computes these itself
+                    transition.assignments().forEach(this::add);
+                }
+            }
             case "status" -> {
                 status = Status.valueOf(transition.fact("status"));
                 add(new StepEffect.StatusSet(status));
