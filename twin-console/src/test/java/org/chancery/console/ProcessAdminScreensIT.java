@@ -243,7 +243,7 @@ class ProcessAdminScreensIT {
                 .findFirst()
                 .orElseThrow()
                 .resources());
-        files.replaceAll((name, content) -> name.endsWith(".form")
+        files.replaceAll((name, content) -> name.endsWith(".form") || name.endsWith(".register")
                 ? content
                 : bytes(new String(content, StandardCharsets.UTF_8)
                         .replaceAll("(?<!name=\")(?<=[\">]|element\\.)register(?=[\"<=])", "examine")));

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.chancery.engine.BacktestService.Reason;
 import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.CaseService.Status;
@@ -36,6 +37,7 @@ final class CaseSimulator {
     private final SimulationResult outcome;
     private final StepResultProvider stepResults;
     private final SimulationEvaluator evaluator;
+    private final WithheldReadTracker reads;
     private final SimulationScheduler scheduler;
     private final WaitStateSimulator waitStates;
     private final SimulationToken root;
@@ -51,7 +53,8 @@ final class CaseSimulator {
         evaluator = new SimulationEvaluator(new FeelEvaluator(context::zone), plan);
         scheduler = new SimulationScheduler(recordedCase.process.start.at());
         waitStates = new WaitStateSimulator(plan, recordedCase, horizon, stepResults, evaluator, scheduler);
-        root = new SimulationToken(plan.model().process(), new SimulatedVariables(name -> outcome.readWithheld = true));
+        reads = new WithheldReadTracker(outcome, originalPlan.model().publicFacts());
+        root = new SimulationToken(plan.model().process(), new SimulatedVariables(reads::onRead));
         root.variables.personalFields.addAll(plan.personalFields);
     }
 
@@ -121,8 +124,9 @@ final class CaseSimulator {
         token.occurrence = visited.merge(node.id(), 1, Integer::sum) - 1;
         plan.detail(node)
                 .inputs()
-                .forEach((name, expression) -> token.variables.setLocal(
-                        new Assigned(name, evaluator.evaluate(expression, token.variables, node.id()), false)));
+                .forEach((name, expression) -> token.variables.setLocal(compute(
+                        token,
+                        () -> new Assigned(name, evaluator.evaluate(expression, token.variables, node.id()), false))));
         for (ProcessNode boundary : plan.boundaries(node)) {
             waitStates.awaitEvent(
                     boundary,
@@ -260,13 +264,15 @@ final class CaseSimulator {
         plan.detail(node)
                 .outputs()
                 .forEach((name, expression) -> apply(
-                        stepResults.resolveOutput(
-                                token, name, evaluator.evaluate(expression, token.variables, node.id())),
+                        compute(
+                                token,
+                                () -> stepResults.resolveOutput(
+                                        token, name, evaluator.evaluate(expression, token.variables, node.id()))),
                         scope));
         if (SimulationResult.isCounted(node)) {
             outcome.steps.merge(node.id(), 1, Integer::sum);
         }
-        List<Flow> taken = selectFlows(node, scope.variables);
+        List<Flow> taken = reads.evaluate(stepResults.isUnchanged(token), () -> selectFlows(node, scope.variables));
         token.remove();
         for (Flow flow : taken.reversed()) {
             stepResults.requireSameListeners(flow.id());
@@ -280,15 +286,21 @@ final class CaseSimulator {
         }
     }
 
+    private Assigned compute(SimulationToken token, Supplier<Assigned> mapping) {
+        return reads.label(reads.evaluate(stepResults.isUnchanged(token), mapping));
+    }
+
     private void decide(SimulationToken token) {
-        DecisionOutcome result = evaluator.decide(token.node, token.variables, scheduler.now(), outcome.decisions);
-        token.variables.setLocal(new Assigned("decisionResult", result.rows(), false));
+        DecisionOutcome result = reads.evaluate(
+                stepResults.isUnchanged(token),
+                () -> evaluator.decide(token.node, token.variables, scheduler.now(), outcome.decisions));
+        token.variables.setLocal(reads.label(new Assigned("decisionResult", result.rows(), false)));
         String variable = token.node.decisionCall().result();
         if (!variable.isEmpty()) {
             try {
                 apply(
-                        new Assigned(
-                                variable, result.map(token.node.decisionCall().mapping()), false),
+                        reads.label(new Assigned(
+                                variable, result.map(token.node.decisionCall().mapping()), false)),
                         token);
             } catch (EngineException tooManyEntries) {
                 throw new UndecidedException(Reason.STUCK, token.node.id());

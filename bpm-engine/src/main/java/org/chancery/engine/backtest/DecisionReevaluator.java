@@ -43,7 +43,7 @@ public record DecisionReevaluator(
         ZoneId zone = transactions.run(connection -> OfficeZone.current());
         FeelEvaluator feel = new FeelEvaluator(() -> zone);
         // Input parameters are local to their task, and end with its decisions.
-        SimulatedVariables variables = new SimulatedVariables(withheld -> {});
+        SimulatedVariables variables = new SimulatedVariables(read -> {});
         SimulatedVariables evaluation = variables.newChildScope();
         String mappedTask = "";
         List<DecisionReevaluation> results = new ArrayList<>();

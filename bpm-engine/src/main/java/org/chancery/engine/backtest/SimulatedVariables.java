@@ -16,23 +16,23 @@ final class SimulatedVariables {
 
     private final Optional<SimulatedVariables> parent;
     private final Map<String, StepEffect.Assigned> local = new HashMap<>();
-    private final Consumer<String> onWithheldRead;
+    private final Consumer<StepEffect.Assigned> onRead;
 
     /** In the root scope, the personal fields. A simulation never decrypts them. */
     final Set<String> personalFields = new HashSet<>();
 
-    /** @param onWithheldRead called with the name of each non-public value that is read */
-    SimulatedVariables(Consumer<String> onWithheldRead) {
-        this(Optional.empty(), onWithheldRead);
+    /** @param onRead called with each variable that is read */
+    SimulatedVariables(Consumer<StepEffect.Assigned> onRead) {
+        this(Optional.empty(), onRead);
     }
 
-    private SimulatedVariables(Optional<SimulatedVariables> parent, Consumer<String> onWithheldRead) {
+    private SimulatedVariables(Optional<SimulatedVariables> parent, Consumer<StepEffect.Assigned> onRead) {
         this.parent = parent;
-        this.onWithheldRead = onWithheldRead;
+        this.onRead = onRead;
     }
 
     SimulatedVariables newChildScope() {
-        return new SimulatedVariables(Optional.of(this), onWithheldRead);
+        return new SimulatedVariables(Optional.of(this), onRead);
     }
 
     void setLocal(StepEffect.Assigned variable) {
@@ -47,8 +47,8 @@ final class SimulatedVariables {
     /** Returns a variable's value, or null if it is not set. */
     Object read(String name) {
         StepEffect.Assigned found = owningScope(name).local.get(name);
-        if (found != null && found.withheld()) {
-            onWithheldRead.accept(name);
+        if (found != null) {
+            onRead.accept(found);
         }
         return found != null ? found.value() : owningScope(name).personalFields.contains(name) ? UNKNOWN : null;
     }

@@ -2,6 +2,7 @@ package org.chancery.engine.backtest;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,7 @@ final class SimulationPlan {
     final Set<String> personalFields = new HashSet<>();
     final Map<String, DmnDecision> decisions = new HashMap<>();
 
+    private final Map<String, String> decisionFiles = new HashMap<>();
     private final Map<String, Set<String>> forms = new HashMap<>();
     private final Map<String, ElementDetails> details = new HashMap<>();
     private final Map<String, ModelStep> steps = new HashMap<>();
@@ -54,8 +56,12 @@ final class SimulationPlan {
         hash = files.hash();
         files.filterBySuffix(".form").forEach(this::parseForm);
         files.filterBySuffix(".dmn")
-                .forEach((name, text) -> decisions.putAll(
-                        read(name, () -> DmnModel.parse(utf8(text)).decisions())));
+                .forEach((name, text) -> read(
+                                name, () -> DmnModel.parse(utf8(text)).decisions())
+                        .forEach((key, decision) -> {
+                            decisions.put(key, decision);
+                            decisionFiles.put(key, text);
+                        }));
         files.filterBySuffix(".bpmn").forEach((name, text) -> parseProcess(service, name, text));
         if (model == null) {
             throw new NotPermitted("backtest.no-process", Map.of("service", service));
@@ -64,6 +70,23 @@ final class SimulationPlan {
         boundaries = model.nodes().values().stream()
                 .filter(node -> node.is(ProcessNode.Kind.BOUNDARY))
                 .collect(Collectors.groupingBy(ProcessNode::attachedTo));
+    }
+
+    /** Returns all that an element evaluates: its mappings, its decision's file and its conditions. */
+    List<Object> expressionsOf(String id) {
+        ProcessNode node = node(id);
+        return List.of(
+                detail(node).inputs(),
+                detail(node).outputs(),
+                node.is(ProcessNode.Kind.RULE)
+                        ? Arrays.asList(
+                                node.decisionCall(),
+                                decisionFiles.get(node.decisionCall().decision()))
+                        : "",
+                node.defaultFlow(),
+                node.outgoing().stream()
+                        .map(flow -> List.of(flow.id(), flow.condition()))
+                        .toList());
     }
 
     private void parseForm(String name, String text) {

@@ -84,6 +84,13 @@ final class StepResultProvider {
         return hasSameSignature(node.id()) ? recordedCase.activity(node.id(), occurrence) : Optional.empty();
     }
 
+    /** Returns whether the case evaluated the same expressions in this activity instance. */
+    boolean isUnchanged(SimulationToken token) {
+        String id = token.node.id();
+        return findRecorded(token.node, token.occurrence).isPresent()
+                && originalModel.expressionsOf(id).equals(result.plan.expressionsOf(id));
+    }
+
     /** Returns the application's data, adapted to this start event's form. */
     List<StepEffect> applicationEffects(ProcessNode start) {
         Optional<ProcessNode> original =

@@ -1,5 +1,7 @@
 package org.chancery.processes.registration;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -42,6 +44,12 @@ class BusinessRegistrationHistoryTest {
             }
 
             RegistrationHistoryAssertions.assertReproducible(engine);
+            assertThat(RegistrationHistoryAssertions.listedFor(
+                            engine, "\"promised\" value=\"1\"", "\"promised\" value=\"2\""))
+                    .hasSize(1);
+            assertThat(RegistrationHistoryAssertions.listedFor(engine, "staffExpected &lt; 1", "staffExpected &lt; 9"))
+                    .as("a change that probes a withheld value")
+                    .isEmpty();
         }
     }
 

@@ -60,6 +60,19 @@ final class RegistrationHistoryAssertions {
                 .allMatch(one -> one.verdict() == BacktestService.Verdict.UNDECIDED);
     }
 
+    /** Returns the ended cases that an analyst sees in the backtest of an edited process. */
+    static List<BacktestService.CaseResult> listedFor(Engine engine, String text, String replacement) {
+        Actor analyst = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
+        ModelFiles files =
+                engine.service(DraftService.class).files(analyst, new ModelRevisionRef.DeployedVersion("est", 1));
+        BacktestService backtests = engine.service(BacktestService.class);
+        ModelFiles edited =
+                files.with(Map.of("est.bpmn", files.texts().get("est.bpmn").replace(text, replacement)));
+        String run = backtest(backtests, edited);
+        assertThat(backtests.cases(AUDITOR, run)).isNotEmpty();
+        return backtests.cases(analyst, run);
+    }
+
     private static String backtest(BacktestService backtests, ModelFiles files) {
         String run = backtests.start(
                 AUDITOR, new BacktestService.Request("est", files, Instant.EPOCH, CaseService.MAX_RESULTS, false));
