@@ -97,9 +97,14 @@ public record RegistrationCaseFixture(String number) {
 
     /** Submits the founder's application for this company. Idempotent. */
     public static String submit(ConsoleFixture console, String company) {
+        return submit(console, application(company));
+    }
+
+    public static String submit(ConsoleFixture console, Map<String, Object> application) {
+        String company = (String) application.get("companyName");
         Engine engine = console.bean(Engine.class);
         Actor founder = actor(console, "founder");
-        return RETRY.call(() -> engine.cases().start(founder, "est", application(company), company));
+        return RETRY.call(() -> engine.cases().start(founder, "est", application, company));
     }
 
     public static void complete(ConsoleFixture console, String person, String number, Map<String, Object> values) {

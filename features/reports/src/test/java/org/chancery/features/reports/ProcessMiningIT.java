@@ -10,6 +10,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -64,13 +65,15 @@ class ProcessMiningIT {
         engine = console.bean(Engine.class);
         ConsoleFixture.awaitWritable(engine);
         analyst = RegistrationCaseFixture.actor(console, "analyst");
-        createGrantedCase("乌鲁木齐雪松软件有限公司", BRANCHES);
-        createGrantedCase("乌鲁木齐白桦软件有限公司", BRANCHES.reversed());
+        createGrantedCase("乌鲁木齐雪松软件有限公司", "示范路1号", BRANCHES);
+        createGrantedCase("乌鲁木齐白桦软件有限公司", "示范路2号", BRANCHES.reversed());
         RegistrationCaseFixture.createRefused(console);
     }
 
-    private static void createGrantedCase(String company, List<String> departments) {
-        String number = RegistrationCaseFixture.submit(console, company);
+    private static void createGrantedCase(String company, String address, List<String> departments) {
+        Map<String, Object> application = new HashMap<>(RegistrationCaseFixture.application(company));
+        application.put("address", address); // a second company at one address takes another path
+        String number = RegistrationCaseFixture.submit(console, application);
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
         for (String one : departments) {
             Map<String, Object> form = one.equals("tax")
