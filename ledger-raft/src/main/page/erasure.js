@@ -6,7 +6,7 @@ import { membersOf } from './receipt.js';
 const isText = (value) => typeof value === 'string' && value !== '';
 const list = (value) => (Array.isArray(value) && value.length > 0 ? value.map(String).join(', ') : undefined);
 
-const OF_HOUSEHOLD = 'tenancy-erased';
+const WITHOUT_CASE = 'subject-erased';
 
 /** The record has only commitments to the device and household. Committed strings include their JSON quotes. */
 function ofHousehold({ values }, transition, at, say) {
@@ -24,17 +24,21 @@ export function erasures(receipt, report) {
   const record = membersOf(receipt);
   const transitions = Array.isArray(record.transitions) ? record.transitions : [];
   return transitions
-    .filter((each) => each?.type === 'erased' || each?.type === OF_HOUSEHOLD)
+    .filter((each) => each?.type === 'erased' || each?.type === WITHOUT_CASE)
     .flatMap((erased) => {
       const subject = isText(erased.case) ? erased.case : String(record.case ?? '');
       const at = isText(erased.at) ? erased.at : String(record.time ?? '');
       const shown = Number.isNaN(Date.parse(at)) ? at : report.at(at);
       const ground = say(`ground.${erased.ground}`);
       const pending = list(erased.pending);
-      const household = erased.type === OF_HOUSEHOLD;
-      const by = household ? 'erased.household.by' : 'erased.by';
+      const withoutCase = erased.type === WITHOUT_CASE;
+      const by = withoutCase ? 'erased.household.by' : 'erased.by';
+      const ofSubject = () =>
+        isText(erased.register)
+          ? say('erased.entry', erased.register, shown)
+          : ofHousehold(receipt, transitions.indexOf(erased), shown, say);
       const lines = [
-        household ? ofHousehold(receipt, transitions.indexOf(erased), shown, say) : say('erased', subject, shown),
+        withoutCase ? ofSubject() : say('erased', subject, shown),
         say('erased.keys', list(erased.keys) ?? '–'),
         say('erased.ground', ground.startsWith('ground.') ? String(erased.ground ?? '–') : ground),
         say(by, String(erased.requestedBy ?? '–'), String(erased.confirmedBy ?? '–')),

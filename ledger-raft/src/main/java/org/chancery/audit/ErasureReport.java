@@ -13,14 +13,13 @@ import org.chancery.ledger.verify.StrictJson;
  * Reports a completed erasure from a proven record, whose receipt serves as the erasure certificate. The transition has
  * type {@code erased} and the fields {@code erasure}, {@code ground}, {@code keys} (per-case names of the erased keys),
  * {@code requestedBy}, {@code confirmedBy} (per-case names of people), {@code purged} and {@code pending} (voters).
- * Type {@code tenancy-erased} has the same fields but no case, and commits to a {@code device} and its household, the
- * {@code tenancy}.
+ * Type {@code subject-erased} has the same fields but no case. It names a {@code register}, or commits to a {@code device} and its household, the {@code tenancy}.
  *
  * @param disclosed the transition's committed values that the receipt discloses, by name
  */
 record ErasureReport(Map<?, ?> transition, String subject, String time, Map<String, String> disclosed) {
 
-    private static final String HOUSEHOLD_TYPE = "tenancy-erased";
+    private static final String WITHOUT_CASE = "subject-erased";
 
     /** Returns all completed erasures in the record. */
     static List<ErasureReport> findAll(ReceiptVerdict.Valid receipt) {
@@ -29,7 +28,7 @@ record ErasureReport(Map<?, ?> transition, String subject, String time, Map<Stri
         List<ErasureReport> erased = new ArrayList<>();
         for (int number = 0; number < transitions.size(); number++) {
             if (transitions.get(number) instanceof Map<?, ?> transition
-                    && List.of("erased", HOUSEHOLD_TYPE).contains(text(transition, "type"))) {
+                    && List.of("erased", WITHOUT_CASE).contains(text(transition, "type"))) {
                 String subject = text(transition, "case").isEmpty() ? text(record, "case") : text(transition, "case");
                 String at = text(transition, "at").isEmpty() ? text(record, "time") : text(transition, "at");
                 erased.add(new ErasureReport(transition, subject, at, disclosed(receipt, number)));
@@ -52,18 +51,21 @@ record ErasureReport(Map<?, ?> transition, String subject, String time, Map<Stri
     /** Returns the report as sentences. */
     List<String> lines(VerifierMessages messages) {
         List<String> lines = new ArrayList<>();
-        boolean household = text(transition, "type").equals(HOUSEHOLD_TYPE);
-        lines.add(household ? householdLine(messages) : messages.format("erased", subject, time));
+        boolean withoutCase = text(transition, "type").equals(WITHOUT_CASE);
+        lines.add(withoutCase ? subjectLine(messages) : messages.format("erased", subject, time));
         lines.add(messages.format("erased.keys", joinList("keys").orElse("–")));
         lines.add(messages.format("erased.ground", messages.reason(text(transition, "ground"))));
-        String by = household ? "erased.household.by" : "erased.by";
+        String by = withoutCase ? "erased.household.by" : "erased.by";
         lines.add(messages.format(by, text(transition, "requestedBy"), text(transition, "confirmedBy")));
         lines.add(messages.format("erased.purged", joinList("purged").orElse("–")));
         joinList("pending").ifPresent(voters -> lines.add(messages.format("erased.pending", voters)));
         return lines;
     }
 
-    private String householdLine(VerifierMessages messages) {
+    private String subjectLine(VerifierMessages messages) {
+        if (transition.containsKey("register")) {
+            return messages.format("erased.entry", text(transition, "register"), time);
+        }
         return disclosed.containsKey("device") && disclosed.containsKey("tenancy")
                 ? messages.format("erased.household", disclosed.get("device"), disclosed.get("tenancy"), time)
                 : messages.format("erased.household.withheld", time);

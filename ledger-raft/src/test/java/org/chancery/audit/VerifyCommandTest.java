@@ -109,12 +109,21 @@ class VerifyCommandTest {
     @Test
     void bareHouseholdErasureReceiptDoesNotIdentifyTheHousehold() throws IOException {
         String record = "{\"time\":\"2026-11-23T10:00:00Z\",\"transitions\":[{\"confirmedBy\":\"k-b\","
-                + "\"requestedBy\":\"k-a\",\"type\":\"tenancy-erased\"}],\"v\":3}";
+                + "\"requestedBy\":\"k-a\",\"type\":\"subject-erased\"}],\"v\":3}";
         log.store.append(new UUID(8, 1), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
         Files.write(directory.resolve("e.receipt"), log.receipt(20));
         assertThat(run(Locale.ENGLISH, "e.receipt").out)
                 .contains("CERTIFICATE OF ERASURE: what a device", "does not say which", "in this erasure alone");
         assertThat(run(Locale.CHINA, "e.receipt").out).contains("删除证明：某设备");
+    }
+
+    @Test
+    void entryErasureReceiptNamesTheRegister() throws IOException {
+        String record = "{\"time\":\"2026-11-23T10:00:00Z\",\"transitions\":[{\"register\":\"parcels\","
+                + "\"type\":\"subject-erased\"}],\"v\":3}";
+        log.store.append(new UUID(8, 1), 3, 20, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
+        Files.write(directory.resolve("e.receipt"), log.receipt(20));
+        assertThat(run(Locale.ENGLISH, "e.receipt").out).contains("CERTIFICATE OF ERASURE", "in the register parcels");
     }
 
     @Test

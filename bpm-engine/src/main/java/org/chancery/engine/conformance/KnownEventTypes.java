@@ -25,7 +25,8 @@ public final class KnownEventTypes {
             contact-set contact-removed ledger-added anchored adopted reserved message-sent message-received
             message-refused message-delivered message-returned nodes-proposed nodes-declined nodes-confirmed key-added
             key-retired key-compromised group-key-renewed voter-key-renewed node-key schema-created schema-changed
-            state-hashed rows-restored changed party-joined invitation-replaced""";
+            state-hashed rows-restored changed party-joined invitation-replaced subject-erasure-requested
+            subject-erasure-declined subject-erasure-confirmed subject-erased""";
 
     /** Those of the core and of the modules that this witness has installed. */
     public static final Set<String> ALL = Stream.concat(

@@ -24,7 +24,7 @@ public final class LedgerConformance {
     private final LedgerTimeTracker times = new LedgerTimeTracker();
     private final MembershipChangeChecker nodes = new MembershipChangeChecker();
     private final AnchorChecker anchors = new AnchorChecker();
-    private final TenancyErasureChecker tenancies = new TenancyErasureChecker();
+    private final SubjectErasureChecker erasures = new SubjectErasureChecker();
     private final ModuleCheckerRunner modules;
     private final InstantSource clock;
     private final List<CheckerFinding> unreadable = new ArrayList<>();
@@ -149,8 +149,8 @@ public final class LedgerConformance {
                 nodes.apply(step).ifPresent(found::add);
             } else if (AnchorChecker.accepts(step)) {
                 anchors.apply(step).ifPresent(found::add);
-            } else if (TenancyErasureChecker.accepts(step)) {
-                tenancies.apply(step).ifPresent(found::add);
+            } else if (SubjectErasureChecker.accepts(step)) {
+                erasures.apply(step).ifPresent(found::add);
             } else if (ParsedEntry.isDeployment(step)) {
                 deployments.recordDeployment(times.correct(step));
             } else if (ParsedEntry.isCaseStep(step)) {
@@ -240,7 +240,7 @@ public final class LedgerConformance {
         deployments.write(out);
         nodes.write(out);
         anchors.write(out);
-        tenancies.write(out);
+        erasures.write(out);
         modules.save();
         out.writeStrings(unknownTypes);
         out.writeStrings(ended);
@@ -256,7 +256,7 @@ public final class LedgerConformance {
         deployments.read(in);
         nodes.read(in);
         anchors.read(in);
-        tenancies.read(in);
+        erasures.read(in);
         unknownTypes.addAll(in.readStrings());
         ended.addAll(in.readStrings());
         models.restoreMissing(in.readStrings());

@@ -65,6 +65,29 @@ create table CH_ERASURE_KEY (
     primary key (ERASURE_ID_, PERSON_ID_)
 );
 
+-- Erasures of subject keys that belong to no case. SALT_ salts the pseudonyms of the persons and the key in the records.
+-- RECORD_ is the latest record that reports the erasure as done.
+create table CH_SUBJECT_ERASURE (
+    ID_ varchar(64) not null,
+    KIND_ varchar(32) not null,
+    SUBJECT_ varchar(300) not null,
+    SCOPE_ varchar(255) not null,
+    ITEM_ varchar(4000) not null,
+    REASON_ varchar(64) not null,
+    STATE_ varchar(16) not null,
+    REQUESTED_BY_ varchar(255) not null,
+    REQUESTED_AT_ bigint not null,
+    DECIDED_BY_ varchar(255) not null,
+    DECIDED_AT_ bigint,
+    ERASED_AT_ bigint,
+    PURGED_ varchar(1000) not null,
+    PENDING_ varchar(1000) not null,
+    SALT_ bytea not null,
+    RECORD_ varchar(64) not null,
+    primary key (ID_)
+);
+create index CH_SUBJECT_ERASURE_SUBJECT on CH_SUBJECT_ERASURE (SUBJECT_);
+
 -- Saved inbox filters.
 create table CH_FILTER (
     ID_ varchar(64) not null,

@@ -51,14 +51,12 @@ public final class CityModule implements ServiceExtension, ScenarioExtension {
                 c.models(),
                 PublicReasonValidator::validateFormat);
         var alerts = new DefaultAlertService(c.transactions(), cases, PublicReasonValidator::validateFormat, c.clock());
-        var households = new DefaultHouseholdService(c.transactions(), c.keys(), c.ledger(), c.decryptor(), c.clock());
         c.services().register(CityCaseService.class, cases, CrossShardCityCaseService.class);
         c.services().register(DeviceService.class, new DefaultDeviceService(c.transactions(), c.keys(), c.clock()));
         c.services().register(AlertService.class, alerts);
-        c.services().register(HouseholdService.class, households);
+        c.services().register(HouseholdService.class, new DefaultHouseholdService(c));
         if (c.shard().isMain()) {
             c.leaderTasks().add(alerts::escalateOverdue);
-            c.leaderTasks().add(households::finishErasures);
         }
     }
 

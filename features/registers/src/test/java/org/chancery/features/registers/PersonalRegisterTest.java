@@ -324,9 +324,10 @@ class PersonalRegisterTest {
         EntryErasureService erasures = node.engine.service(EntryErasureService.class);
         String id = erasures.request(OFFICER, register, key, LegalBasis.COURT_ORDER);
         assertThatThrownBy(() -> erasures.confirm(OFFICER, id)).hasMessageContaining("erasure.second-person");
-        assertThat(erasures.list(SECOND_OFFICER).getFirst().key()).hasValue(key);
+        assertThat(erasures.list(SECOND_OFFICER).getFirst().target().item()).isEqualTo(key);
         erasures.confirm(SECOND_OFFICER, id);
-        assertThat(erasures.list(OFFICER)).allMatch(erasure -> erasure.key().isEmpty());
+        assertThat(erasures.list(OFFICER))
+                .allMatch(erasure -> erasure.target().item().isEmpty());
         return erasures.certificate(OFFICER, id).text();
     }
 
@@ -337,7 +338,7 @@ class PersonalRegisterTest {
         String waiting =
                 propose(true, "citizenId,until\nERASED-X,2041-01-01").load().orElseThrow();
 
-        assertThat(erase(BARRED, "erased-x")).contains("entry-erased");
+        assertThat(erase(BARRED, "erased-x")).contains("subject-erased");
         node.loads().approve(COLLEAGUE, waiting);
 
         assertThat(node.awaitDone(waiting).written().problems())
@@ -383,7 +384,7 @@ class PersonalRegisterTest {
         node.load(false, "number,area,owner\nP-6,5,Jane Doe");
         erase(PARCELS, "P-6");
         List<String> records = node.records().stream()
-                .map(text -> text.replace("entry-erasure-confirmed", "entry-erasure-declined"))
+                .map(text -> text.replace("subject-erasure-confirmed", "subject-erasure-declined"))
                 .toList();
         LedgerConformance witness = new LedgerConformance(node::findModel);
 

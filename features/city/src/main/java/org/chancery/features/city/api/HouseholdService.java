@@ -13,8 +13,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.Permission;
+import org.chancery.engine.SubjectErasure;
 import org.chancery.ledger.Receipt;
 
 /**
@@ -38,28 +38,6 @@ public interface HouseholdService extends HouseholdKeyProvider {
      */
     record Tenancy(
             int number, Optional<Instant> since, Optional<Instant> until, boolean erased, Optional<String> erasure) {}
-
-    /** The erasure of one tenancy. */
-    record Erasure(
-            String id,
-            String device,
-            int tenancy,
-            LegalBasis legalBasis,
-            State state,
-            String requestedBy,
-            Instant requestedAt,
-            String decidedBy,
-            Optional<Instant> decidedAt,
-            Optional<Instant> erasedAt,
-            List<String> purged,
-            List<String> pending)
-            implements ErasureService.Progress {
-
-        public Erasure {
-            purged = List.copyOf(purged);
-            pending = List.copyOf(pending);
-        }
-    }
 
     /**
      * Returns a device's tenancies, current first; empty if the device was never enrolled. Restricted to
@@ -108,13 +86,13 @@ public interface HouseholdService extends HouseholdKeyProvider {
     @Command("households.confirm-erasure")
     void confirmErasure(Actor actor, String erasureId);
 
-    /** Finds an erasure. Restricted to data officers. */
+    /** Finds an erasure. Its scope is the device and its item the tenancy's number. Restricted to data officers. */
     @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
-    Optional<Erasure> findErasure(Actor actor, String erasureId);
+    Optional<SubjectErasure> findErasure(Actor actor, String erasureId);
 
     /** Lists up to 500 erasures, undecided ones first, then newest first. Restricted to data officers. */
     @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
-    List<Erasure> erasures(Actor actor);
+    List<SubjectErasure> erasures(Actor actor);
 
     /**
      * Returns the receipt for the latest record that the key is destroyed. It discloses the device and tenancy to its

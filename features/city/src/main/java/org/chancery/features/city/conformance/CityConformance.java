@@ -8,8 +8,7 @@ public final class CityConformance implements ConformanceExtension {
 
     private static final String WITHOUT_CASE = """
             alert-raised alert-joined alert-assigned alert-silenced alert-acknowledged alert-escalated alert-cleared
-            alert-overdue alert-lapsed alert-case-joined devices-enrolled devices-revoked tenancy-begun
-            tenancy-erasure-requested tenancy-erasure-declined tenancy-erasure-confirmed tenancy-erased""";
+            alert-overdue alert-lapsed alert-case-joined devices-enrolled devices-revoked tenancy-begun""";
 
     @Override
     public Set<String> nonFlowTransitions() {

@@ -70,24 +70,3 @@ create table CH_TENANCY (
     SINCE_ bigint not null,
     primary key (DEVICE_, NUMBER_)
 );
-
--- Like CH_ERASURE. SALT_ salts the pseudonyms of the persons and the key in its records.
--- RECORD_ is the latest record that reports the erasure as done.
-create table CH_TENANCY_ERASURE (
-    ID_ varchar(64) not null,
-    DEVICE_ varchar(255) not null,
-    NUMBER_ bigint not null,
-    REASON_ varchar(64) not null,
-    STATE_ varchar(16) not null,
-    REQUESTED_BY_ varchar(255) not null,
-    REQUESTED_AT_ bigint not null,
-    DECIDED_BY_ varchar(255) not null,
-    DECIDED_AT_ bigint,
-    ERASED_AT_ bigint,
-    PURGED_ varchar(1000) not null,
-    PENDING_ varchar(1000) not null,
-    SALT_ bytea not null,
-    RECORD_ varchar(64) not null,
-    primary key (ID_)
-);
-create index CH_TENANCY_ERASURE_DEVICE on CH_TENANCY_ERASURE (DEVICE_);

@@ -82,6 +82,6 @@ class CityStandbyIT extends ThreeNodeFixture {
                         node -> assertThat(node.findKey(Actor.TWIN, device, 1)).isEmpty());
         assertThat(leading.currentKeys(Actor.TWIN, Set.of(device)).get(device).tenancy())
                 .isEqualTo(2);
-        assertThat(second.certificate(OFFICER, id).text()).contains("tenancy-erased", device);
+        assertThat(second.certificate(OFFICER, id).text()).contains("subject-erased", device);
     }
 }

@@ -30,6 +30,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.LicenceNodeFixture;
+import org.chancery.engine.SubjectErasure;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.conformance.LedgerConformance;
@@ -175,7 +176,7 @@ class HouseholdServiceTest {
         assertThat(currentKey(meter).tenancy()).isEqualTo(2);
         List<String> recorded = records(id);
         assertThat(recorded).hasSize(3);
-        assertThat(recorded.get(1)).contains("tenancy-erasure-confirmed", "tenancy-begun");
+        assertThat(recorded.get(1)).contains("subject-erasure-confirmed", "tenancy-begun");
         assertThat(String.join("", records(""))).doesNotContain(meter, OFFICER.personId(), SECOND_OFFICER.personId());
     }
 
@@ -194,7 +195,7 @@ class HouseholdServiceTest {
         assertThat(households().findKey(TWIN, meter, 1)).isPresent();
         String again = households().requestErasure(OFFICER, meter, 1, LegalBasis.COURT_ORDER);
         assertThat(households().erasures(OFFICER))
-                .extracting(HouseholdService.Erasure::id)
+                .extracting(SubjectErasure::id)
                 .containsSubsequence(again, id);
     }
 
@@ -229,7 +230,7 @@ class HouseholdServiceTest {
                 "not-found", () -> households().requestErasure(OFFICER, "never-enrolled", 1, LegalBasis.COURT_ORDER));
         assertRejected("not-found", () -> households().moveIn(ADMIN, "never-enrolled", 1));
         assertRejected(
-                "households.retention-unstated",
+                "erasure.no-retention-period",
                 () -> households().requestErasure(OFFICER, meter, 1, LegalBasis.RETENTION_ENDED));
     }
 
@@ -282,7 +283,7 @@ class HouseholdServiceTest {
         LicenceNodeFixture.awaitCondition("it is carried out", () -> erasure(id).state() == State.ERASED);
         assertThat(households().findKey(TWIN, meter, 1)).isEmpty();
         assertThat(records(id))
-                .filteredOn(one -> one.contains("tenancy-erased"))
+                .filteredOn(one -> one.contains("subject-erased"))
                 .hasSize(1);
         LicenceNodeFixture.assertMatchesLedger(engine);
     }
@@ -308,7 +309,7 @@ class HouseholdServiceTest {
         return id;
     }
 
-    private static HouseholdService.Erasure erasure(String id) {
+    private static SubjectErasure erasure(String id) {
         return households().findErasure(OFFICER, id).orElseThrow();
     }
 

@@ -3,16 +3,14 @@ package org.chancery.features.registers;
 import static org.chancery.engine.Actor.Role.DATA_OFFICER;
 import static org.chancery.engine.Permission.Check.OBJECT;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.Permission;
+import org.chancery.engine.SubjectErasure;
 import org.chancery.ledger.Receipt;
 
 /**
@@ -39,31 +37,14 @@ public interface EntryErasureService {
     @Command("registers.confirm-erasure")
     void confirm(Actor actor, String erasure);
 
-    /** Lists up to 500 erasures, undecided ones first, then newest first. */
+    /**
+     * Lists up to 500 erasures, undecided ones first, then newest first. The scope is the register. The item is the
+     * entry's key as it was entered, and is empty once it is erased.
+     */
     @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
-    List<Erasure> list(Actor actor);
+    List<SubjectErasure> list(Actor actor);
 
     /** Returns the receipt of the latest record that reports the erasure as done. */
     @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
     Receipt certificate(Actor actor, String erasure);
-
-    /**
-     * @param subject the id in the subject key store
-     * @param key the entry's key as it was entered; empty once it is erased
-     */
-    record Erasure(
-            String id,
-            String register,
-            String subject,
-            Optional<String> key,
-            LegalBasis legalBasis,
-            State state,
-            String requestedBy,
-            Instant requestedAt,
-            String decidedBy,
-            Optional<Instant> decidedAt,
-            Optional<Instant> erasedAt,
-            List<String> purged,
-            List<String> pending)
-            implements ErasureService.Progress {}
 }

@@ -18,8 +18,8 @@ import org.chancery.console.erasures.ErasureSource;
 import org.chancery.console.erasures.ErasuresView;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.SubjectErasure;
 import org.chancery.features.registers.EntryErasureService;
-import org.chancery.features.registers.EntryErasureService.Erasure;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -28,7 +28,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** Adds loaded entries to the erasures page, and serves their certificates. The URL has the register, never the key. */
 @RestController
 @PermitAll
-record EntryErasureSource(RegisterContext context, ErasureFormatter formatter) implements ErasureSource<Erasure> {
+record EntryErasureSource(RegisterContext context, ErasureFormatter formatter)
+        implements ErasureSource<SubjectErasure> {
 
     private static final String CERTIFICATES = "receipts/erasures/entries/";
 
@@ -66,26 +67,32 @@ record EntryErasureSource(RegisterContext context, ErasureFormatter formatter) i
     }
 
     @Override
-    public List<Erasure> list() {
+    public List<SubjectErasure> list() {
         return erasures().list(CurrentUser.actor());
     }
 
     @Override
-    public Component subjectLink(Erasure erasure) {
-        return ErasuresView.link(erasure.register(), "register", erasure.register());
+    public Component subjectLink(SubjectErasure erasure) {
+        return ErasuresView.link(
+                erasure.target().scope(), "register", erasure.target().scope());
     }
 
     @Override
-    public ErasureDecisionPanel decisionPanel(Erasure erasure) {
+    public ErasureDecisionPanel decisionPanel(SubjectErasure erasure) {
         return new DecisionPanel(this, erasure);
     }
 
     private static final class DecisionPanel extends ErasureDecisionPanel {
 
-        DecisionPanel(EntryErasureSource source, Erasure erasure) {
+        DecisionPanel(EntryErasureSource source, SubjectErasure erasure) {
             super(source.context.errors(), erasure);
-            add(new H2(getTranslation("registers.erasure.title", erasure.register())), feedback);
-            erasure.key().ifPresent(key -> add(new Paragraph(key)));
+            add(
+                    new H2(getTranslation(
+                            "registers.erasure.title", erasure.target().scope())),
+                    feedback);
+            if (!erasure.target().item().isEmpty()) {
+                add(new Paragraph(erasure.target().item()));
+            }
             add(source.formatter.details(erasure, CERTIFICATES, getLocale()));
             if (erasure.state() == State.REQUESTED) {
                 add(decisionControls(

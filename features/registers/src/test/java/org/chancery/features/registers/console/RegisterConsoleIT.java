@@ -544,7 +544,7 @@ class RegisterConsoleIT {
         second.locator(".erasure-decision button.primary").click();
         String certificate =
                 second.locator("a[href^='receipts/erasures/entries/']").getAttribute("href");
-        assertThat(second.request().get(certificate).text()).contains("entry-erased");
+        assertThat(second.request().get(certificate).text()).contains("subject-erased");
         assertThat(send("registrar", find.copy()).statusCode()).isEqualTo(404);
     }
 

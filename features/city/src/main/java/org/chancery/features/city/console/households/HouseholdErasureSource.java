@@ -15,15 +15,15 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.Actor;
 import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.SubjectErasure;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.api.HouseholdService;
-import org.chancery.features.city.api.HouseholdService.Erasure;
 import org.chancery.features.city.twin.DigitalTwin;
 
 /** Adds the households behind a device to the erasures page. */
 public record HouseholdErasureSource(
         CityServices services, DigitalTwin twin, DateTimeFormats time, ErrorMessages errors, ErasureFormatter formatter)
-        implements ErasureSource<Erasure> {
+        implements ErasureSource<SubjectErasure> {
 
     @Override
     public Search search() {
@@ -36,34 +36,40 @@ public record HouseholdErasureSource(
     }
 
     @Override
-    public List<Erasure> list() {
+    public List<SubjectErasure> list() {
         return services.households().erasures(CurrentUser.actor());
     }
 
     @Override
-    public Optional<Erasure> find(String id) {
+    public Optional<SubjectErasure> find(String id) {
         return services.households().findErasure(CurrentUser.actor(), id);
     }
 
     @Override
-    public Component subjectLink(Erasure erasure) {
-        String text = UI.getCurrent().getTranslation("households.at", erasure.device(), erasure.tenancy());
-        return ErasuresView.link(text, "device", erasure.device());
+    public Component subjectLink(SubjectErasure erasure) {
+        String text = UI.getCurrent()
+                .getTranslation(
+                        "households.at",
+                        erasure.target().scope(),
+                        erasure.target().item());
+        return ErasuresView.link(text, "device", erasure.target().scope());
     }
 
     @Override
-    public ErasureDecisionPanel decisionPanel(Erasure erasure) {
+    public ErasureDecisionPanel decisionPanel(SubjectErasure erasure) {
         return new DecisionPanel(services.households(), errors, formatter, erasure);
     }
 
     private static final class DecisionPanel extends ErasureDecisionPanel {
 
-        DecisionPanel(HouseholdService households, ErrorMessages errors, ErasureFormatter formatter, Erasure erasure) {
+        DecisionPanel(
+                HouseholdService households, ErrorMessages errors, ErasureFormatter formatter, SubjectErasure erasure) {
             super(errors, erasure);
             Actor actor = CurrentUser.actor();
-            add(new H2(getTranslation("households.erasure.at", erasure.device())), feedback);
-            households.tenancies(actor, erasure.device()).stream()
-                    .filter(tenancy -> tenancy.number() == erasure.tenancy())
+            add(new H2(getTranslation("households.erasure.at", erasure.target().scope())), feedback);
+            households.tenancies(actor, erasure.target().scope()).stream()
+                    .filter(tenancy -> String.valueOf(tenancy.number())
+                            .equals(erasure.target().item()))
                     .forEach(tenancy ->
                             add(new Paragraph(HouseholdErasurePanel.describe(tenancy, formatter, getLocale()))));
             add(formatter.details(erasure, "receipts/erasures/households/", getLocale()));

@@ -101,8 +101,4 @@ final class TenancyKeyStore {
             throw new EngineException.NotCurrent(e);
         }
     }
-
-    SubjectKeyStore.PurgeResult erase(String device, int tenancy) {
-        return keys.eraseAll(List.of(subjectId(device, tenancy)));
-    }
 }

@@ -20,16 +20,7 @@ public final class RegisterConformance implements ConformanceExtension {
     @Override
     public Set<String> eventsWithoutCase() {
         return Set.of(
-                "register-declared",
-                "load-proposed",
-                "load-approved",
-                "entries-loaded",
-                "load-ended",
-                "entry-erasure-requested",
-                "entry-erasure-declined",
-                "entry-erasure-confirmed",
-                "entry-erased",
-                "state-root");
+                "register-declared", "load-proposed", "load-approved", "entries-loaded", "load-ended", "state-root");
     }
 
     @Override

@@ -52,9 +52,8 @@ public final class RegistersModule
         c.services().register(RegisterService.class, new DefaultRegisterService(c, map));
         c.services().register(RegisterLoadService.class, loads);
         c.services().register(IssuedDocumentService.class, new DefaultIssuedDocumentService(c));
-        DefaultEntryErasureService erasures = new DefaultEntryErasureService(c);
-        c.services().register(EntryErasureService.class, erasures);
-        c.leaderTasks().addAll(List.of(loads::resume, map::recordRoots, () -> erasures.resume(c.ledger())));
+        c.services().register(EntryErasureService.class, new DefaultEntryErasureService(c));
+        c.leaderTasks().addAll(List.of(loads::resume, map::recordRoots));
         c.stopActions().addAll(List.of(loads::close, map::close));
     }
 

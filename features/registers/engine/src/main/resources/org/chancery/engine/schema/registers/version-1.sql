@@ -102,24 +102,3 @@ create table CH_ISSUED_DOCUMENT (
     primary key (CODE_)
 );
 create index CH_ISSUED_DOCUMENT_CASE on CH_ISSUED_DOCUMENT (CASE_);
-
--- Like CH_ERASURE. KEY_ is encrypted with the key to erase, and SALT_ salts the pseudonyms in its records.
--- RECORD_ is the latest record that reports the erasure as done.
-create table CH_ENTRY_ERASURE (
-    ID_ varchar(64) not null,
-    REGISTER_ varchar(64) not null,
-    SUBJECT_ varchar(255) not null,
-    KEY_ bytea not null,
-    REASON_ varchar(64) not null,
-    STATE_ varchar(16) not null,
-    REQUESTED_BY_ varchar(255) not null,
-    REQUESTED_AT_ bigint not null,
-    DECIDED_BY_ varchar(255) not null,
-    DECIDED_AT_ bigint,
-    ERASED_AT_ bigint,
-    PURGED_ varchar(1000) not null,
-    PENDING_ varchar(1000) not null,
-    SALT_ bytea not null,
-    RECORD_ varchar(64) not null,
-    primary key (ID_)
-);

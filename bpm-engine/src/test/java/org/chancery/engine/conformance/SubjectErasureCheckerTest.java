@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests conformance checking of household erasure records. */
-class TenancyErasureCheckerTest {
+/** Tests conformance checking of erasures that belong to no case. */
+class SubjectErasureCheckerTest {
 
     private static final String REQUESTED = erasureRecord("erasure-requested", "");
     private static final String DECLINED = erasureRecord("erasure-declined", "");
@@ -45,7 +45,7 @@ class TenancyErasureCheckerTest {
 
     private static String erasureRecord(String type, String more) {
         return "{'kind':'business','time':'2026-12-19T06:00:00Z','transitions':[{" + more
-                + "'erasure':'e-1','ground':'COURT_ORDER','keys':['k-1'],'requestedBy':'ai','type':'tenancy-" + type
+                + "'erasure':'e-1','ground':'COURT_ORDER','keys':['k-1'],'requestedBy':'ai','type':'subject-" + type
                 + "'}],'v':3}";
     }
 

@@ -7,19 +7,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks the erasures of tenancies (ADR 0056) and of loaded entries, which belong to no case: one user requests, another confirms the same terms, and
+ * Checks the erasures of subject keys that belong to no case: one user requests, another confirms the same terms, and
  * exactly the confirmed keys are destroyed. Actors get a new pseudonym in each record without a case, so the records
  * are trusted on whether these two users acted and are data officers.
  */
-final class TenancyErasureChecker {
+final class SubjectErasureChecker {
 
     /** Used in place of a case name in findings. */
-    static final String NAME = "households";
+    private static final String NAME = "erasures";
 
-    private static final String REQUESTED = "tenancy-erasure-requested";
-    private static final String DECLINED = "tenancy-erasure-declined";
-    private static final String CONFIRMED = "tenancy-erasure-confirmed";
-    private static final String ERASED = "tenancy-erased";
+    private static final String REQUESTED = "subject-erasure-requested";
+    private static final String DECLINED = "subject-erasure-declined";
+    private static final String CONFIRMED = "subject-erasure-confirmed";
+    private static final String ERASED = "subject-erased";
 
     /** @param confirmedBy empty until it is confirmed */
     private record ErasureTerms(String keys, String legalBasis, String requestedBy, String confirmedBy) {
@@ -48,25 +48,20 @@ final class TenancyErasureChecker {
     private final Map<String, ErasureTerms> open = new TreeMap<>();
 
     static boolean accepts(RecordStep step) {
-        return Set.of(REQUESTED, DECLINED, CONFIRMED, ERASED).contains(type(step))
+        return Set.of(REQUESTED, DECLINED, CONFIRMED, ERASED).contains(step.type())
                 && step.caseName().isEmpty();
-    }
-
-    private static String type(RecordStep step) {
-        return step.type().replaceFirst("^entry-", "tenancy-");
     }
 
     Optional<CheckerFinding> apply(RecordStep step) {
         String id = step.text("erasure");
         ErasureTerms terms = ErasureTerms.of(step);
-        Optional<String> violation = switch (type(step)) {
+        Optional<String> violation = switch (step.type()) {
             case REQUESTED -> checkRequest(id, terms.withConfirmer(""));
             case ERASED -> checkExecution(id, terms, step.texts("pending").isEmpty());
-            default -> checkDecision(id, terms, type(step).equals(CONFIRMED));
+            default -> checkDecision(id, terms, step.type().equals(CONFIRMED));
         };
-        String name = step.type().startsWith("entry-") ? "entries" : NAME;
         return violation.map(code -> new CheckerFinding(
-                CheckerFinding.Kind.DEVIATION, name, step.leaf(), step.number(), "", code, Map.of("erasure", id)));
+                CheckerFinding.Kind.DEVIATION, NAME, step.leaf(), step.number(), "", code, Map.of("erasure", id)));
     }
 
     private Optional<String> checkRequest(String id, ErasureTerms terms) {

@@ -1,4 +1,4 @@
-package org.chancery.features.city.engine.household;
+package org.chancery.engine.erasure;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -7,41 +7,40 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.SubjectErasure;
 import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.persistence.Jdbc;
-import org.chancery.features.city.api.HouseholdService.Erasure;
 import org.chancery.ledger.SubjectKeyStore;
 
-/** Stores tenancy erasures. Scoped to one transaction. */
-record TenancyErasureRepository(Connection connection) {
+/** Stores the {@linkplain SubjectErasure erasures} of one kind. Scoped to one transaction. */
+record SubjectErasureRepository(Connection connection, String kind) {
 
     /** @param salt the salt for the pseudonyms of persons and of the key in the erasure's records */
-    void insertRequest(String id, String device, int tenancy, LegalBasis reason, String by, Instant at, byte[] salt) {
+    void insertRequest(String id, SubjectErasure.Target target, LegalBasis reason, String by, Instant at, byte[] salt) {
         Jdbc.update(
                 connection,
-                "insert into CH_TENANCY_ERASURE (ID_, DEVICE_, NUMBER_, REASON_, STATE_, REQUESTED_BY_, REQUESTED_AT_,"
-                        + " SALT_, DECIDED_BY_, PURGED_, PENDING_, RECORD_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                "insert into CH_SUBJECT_ERASURE (ID_, KIND_, SUBJECT_, SCOPE_, ITEM_, REASON_, STATE_, REQUESTED_BY_,"
+                        + " REQUESTED_AT_, SALT_, DECIDED_BY_, PURGED_, PENDING_, RECORD_)"
+                        + " values (?, ?, ?, ?, ?, ?, 'REQUESTED', ?, ?, ?, '', '', '', '')",
                 id,
-                device,
-                (long) tenancy,
+                kind,
+                target.subject(),
+                target.scope(),
+                target.item(),
                 reason,
-                State.REQUESTED,
                 by,
                 at,
-                salt,
-                "",
-                "",
-                "",
-                "");
+                salt);
     }
 
     void updateDecision(String id, State state, String by, Instant at) {
         Jdbc.update(
                 connection,
-                "update CH_TENANCY_ERASURE set STATE_ = ?, DECIDED_BY_ = ?, DECIDED_AT_ = ? where ID_ = ?",
+                "update CH_SUBJECT_ERASURE set STATE_ = ?, DECIDED_BY_ = ?, DECIDED_AT_ = ? where ID_ = ?",
                 state,
                 by,
                 at,
@@ -52,7 +51,7 @@ record TenancyErasureRepository(Connection connection) {
     void markErased(String id, Instant at, SubjectKeyStore.PurgeResult purge, UUID record) {
         Jdbc.update(
                 connection,
-                "update CH_TENANCY_ERASURE set STATE_ = ?, ERASED_AT_ = ?, PURGED_ = ?, PENDING_ = ?, RECORD_ = ?"
+                "update CH_SUBJECT_ERASURE set STATE_ = ?, ERASED_AT_ = ?, PURGED_ = ?, PENDING_ = ?, RECORD_ = ?"
                         + " where ID_ = ?",
                 State.ERASED,
                 at,
@@ -62,25 +61,30 @@ record TenancyErasureRepository(Connection connection) {
                 id);
     }
 
-    Optional<Erasure> findById(String id) {
+    Optional<SubjectErasure> findById(String id) {
         return findWhere("ID_ = ?", id).stream().findFirst();
     }
 
-    /** Returns the device's erasures that were not declined; at most one per tenancy. */
-    List<Erasure> findActive(String device) {
-        return findWhere("DEVICE_ = ? and STATE_ <> 'DECLINED'", device);
+    Optional<SubjectErasure> lock(String id) {
+        return findWhere("ID_ = ? for update", id).stream().findFirst();
     }
 
-    List<Erasure> findUnfinished() {
-        return findWhere(ErasureRepository.UNFINISHED);
+    /** Returns the subject's erasure that was not declined. */
+    Optional<SubjectErasure> findActive(String subject) {
+        return findWhere("SUBJECT_ = ? and STATE_ <> 'DECLINED'", subject).stream()
+                .findFirst();
     }
 
-    List<Erasure> list() {
+    List<SubjectErasure> findUnfinished() {
+        return findWhere("(" + ErasureRepository.UNFINISHED + ")");
+    }
+
+    List<SubjectErasure> list() {
         return findWhere("1 = 1" + ErasureRepository.DISPLAY_ORDER);
     }
 
     byte[] salt(String id) {
-        return Jdbc.query(connection, "select SALT_ from CH_TENANCY_ERASURE where ID_ = ?", row -> row.getBytes(1), id)
+        return Jdbc.query(connection, "select SALT_ from CH_SUBJECT_ERASURE where ID_ = ?", row -> row.getBytes(1), id)
                 .getFirst();
     }
 
@@ -88,24 +92,24 @@ record TenancyErasureRepository(Connection connection) {
     Optional<UUID> findRecordId(String id) {
         return Jdbc.first(
                 connection,
-                "select RECORD_ from CH_TENANCY_ERASURE where ID_ = ? and STATE_ = 'ERASED'",
+                "select RECORD_ from CH_SUBJECT_ERASURE where KIND_ = ? and ID_ = ? and STATE_ = 'ERASED'",
                 row -> RecordId.parse(row.getString(1)),
+                kind,
                 id);
     }
 
-    private List<Erasure> findWhere(String condition, Object... values) {
+    private List<SubjectErasure> findWhere(String condition, Object... values) {
         return Jdbc.query(
                 connection,
-                "select * from CH_TENANCY_ERASURE where " + condition,
-                TenancyErasureRepository::mapRow,
-                values);
+                "select * from CH_SUBJECT_ERASURE where KIND_ = ? and " + condition,
+                SubjectErasureRepository::mapRow,
+                Stream.concat(Stream.of(kind), Stream.of(values)).toArray());
     }
 
-    private static Erasure mapRow(ResultSet row) throws SQLException {
-        return new Erasure(
+    private static SubjectErasure mapRow(ResultSet row) throws SQLException {
+        return new SubjectErasure(
                 row.getString("ID_"),
-                row.getString("DEVICE_"),
-                row.getInt("NUMBER_"),
+                new SubjectErasure.Target(row.getString("SUBJECT_"), row.getString("SCOPE_"), row.getString("ITEM_")),
                 LegalBasis.valueOf(row.getString("REASON_")),
                 State.valueOf(row.getString("STATE_")),
                 row.getString("REQUESTED_BY_"),
