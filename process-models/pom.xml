@@ -20,7 +20,7 @@
         <includes>
           <include>*/*.*</include>
           <include>*/scenarios/*.scenario</include>
-          <include>*/demo/*.csv</include>
+          <include>*/demo/*</include>
         </includes>
         <excludes>
           <exclude>target/**</exclude>

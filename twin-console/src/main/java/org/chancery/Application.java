@@ -31,6 +31,7 @@ import org.springframework.context.annotation.Import;
     OrganisationConfiguration.class,
     ProcessAdminConfiguration.class,
     DocumentConfiguration.class,
+    DemoCaseGenerator.class,
     StartupReporter.class
 })
 @Push
@@ -71,6 +72,7 @@ public class Application implements AppShellConfigurator {
     @Override
     public void configurePage(AppShellSettings settings) {
         settings.addFavIcon("icon", "console/mark.svg", "any");
+        settings.addLink("stylesheet", "console/office.css"); // generated, so @StyleSheet cannot hash it
     }
 
     /**

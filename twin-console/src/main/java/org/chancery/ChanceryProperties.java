@@ -31,6 +31,7 @@ import org.springframework.util.unit.DataSize;
  *     {@code node.token} in the data directory, created on first start
  * @param withDatabase whether to start a log-only node as a standby, so that its console can be used for a membership
  *     change when too few others are left
+ * @param exampleCases whether a demo without cases creates a few hundred; `chancery run` sets it, unless `--empty` is given
  * @param directDeployment whether an analyst may deploy over REST without a second approver; for development and test
  *     pipelines; must be the same on all nodes
  */
@@ -50,6 +51,7 @@ public record ChanceryProperties(
         @DefaultValue("512MB") DataSize minFreeDisk,
         @DefaultValue("") Path operatorToken,
         @DefaultValue("false") boolean withDatabase,
+        @DefaultValue("false") boolean exampleCases,
         @DefaultValue("false") boolean directDeployment) {
 
     public ChanceryProperties {

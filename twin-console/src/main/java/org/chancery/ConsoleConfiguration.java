@@ -4,6 +4,7 @@ import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.api.LogKeyFile;
@@ -17,6 +18,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.OfficeProperties;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UserPreferences;
 import org.chancery.console.sla.SlaPanelFactory;
@@ -51,8 +53,10 @@ class ConsoleConfiguration {
     }
 
     @Bean
-    MessageBundles messageBundles() {
-        return new MessageBundles(MessageBundles.installed());
+    MessageBundles messageBundles(OfficeProperties office) {
+        return new MessageBundles(
+                MessageBundles.installed(),
+                Map.of(MessageBundles.CHINESE, office.nameZh(), MessageBundles.ENGLISH, office.nameEn()));
     }
 
     @Bean

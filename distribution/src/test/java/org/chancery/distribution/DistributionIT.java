@@ -94,7 +94,7 @@ class DistributionIT {
     private String receiptFromNewNode(Path chancery) throws Exception {
         int port = PortAllocator.next();
         Path log = directory.resolve("node.log");
-        Process node = process(chancery, "run", "--port", port)
+        Process node = process(chancery, "run", "--empty", "--port", port)
                 .redirectOutput(log.toFile())
                 .start();
         try {

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.chancery.Application;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Starts a node in this process. */
 @Command(
@@ -18,6 +19,9 @@ final class RunCommand extends ServerCommand {
     @Mixin
     private NodeOptions options;
 
+    @Option(names = "--empty", description = "Do not fill a new demo with example cases.")
+    private boolean empty;
+
     RunCommand(CliTerminal terminal) {
         super(terminal);
     }
@@ -27,6 +31,7 @@ final class RunCommand extends ServerCommand {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("server.port", String.valueOf(port));
         settings.put("spring.profiles.active", profile(options.data));
+        settings.put("chancery.example-cases", String.valueOf(!empty));
         if (withCity()) {
             settings.put("chancery.city.enabled", "true");
             settings.put("chancery.city.simulated", "true");

@@ -76,13 +76,22 @@ public final class ShippedPacks {
         return withDemoData(bundle(files(name), clock));
     }
 
-    /** Adds the files in the {@code demo} directory of the service's pack. */
+    /** Adds the CSV files in the {@code demo} directory of the service's pack. */
     public static ServiceBundle withDemoData(ServiceBundle service) {
         return service.withDemoData(PATHS.stream()
-                .filter(path -> path.matches("[^/]+/demo/.+"))
+                .filter(path -> path.matches("[^/]+/demo/.+\\.csv"))
                 .filter(path -> manifest(files(path.split("/")[0])).process().equals(service.name()))
                 .collect(Collectors.toMap(
                         ShippedPacks::fileName, path -> new String(read(path), StandardCharsets.UTF_8))));
+    }
+
+    /** Returns the content of {@code demo/cases.json} by the name of each pack that has one. */
+    public static SortedMap<String, String> demoPlans() {
+        SortedMap<String, String> plans = new TreeMap<>();
+        PATHS.stream()
+                .filter(path -> path.matches("[^/]+/demo/cases\\.json"))
+                .forEach(path -> plans.put(path.split("/")[0], new String(read(path), StandardCharsets.UTF_8)));
+        return plans;
     }
 
     public static ServiceBundle bundle(ModelFiles pack, LegalClock clock) {
@@ -101,7 +110,7 @@ public final class ShippedPacks {
     private static SortedMap<String, ModelFiles> readAll() {
         SortedMap<String, ModelFiles> packs = new TreeMap<>();
         for (String path : PATHS) {
-            if (ModelFiles.isSupported(fileName(path))) {
+            if (ModelFiles.isSupported(fileName(path)) && !path.contains("/demo/")) {
                 packs.merge(
                         path.split("/")[0],
                         ModelFiles.read(Map.of(fileName(path), read(path))),

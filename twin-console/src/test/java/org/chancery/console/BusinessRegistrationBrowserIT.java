@@ -77,7 +77,9 @@ class BusinessRegistrationBrowserIT {
 
     private void correctErrorsAndSubmit() {
         Page founder = ConsoleFixture.signIn(console.openAnonymous("zh-CN", ColorScheme.LIGHT, 1280, 800), "founder");
-        founder.locator(".services a").first().click();
+        founder.locator(".empty a[href=services]").click();
+        founder.locator(".services a[href='services/est']").click();
+        founder.locator("a.start").click();
         FormJsPage form = new FormJsPage(founder);
         form.submit();
         assertThat(founder.locator(".error-summary")).containsText("企业名称：请填写此项");

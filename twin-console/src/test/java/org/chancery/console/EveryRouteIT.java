@@ -33,7 +33,6 @@ class EveryRouteIT {
                 new RouteCheck(ANONYMOUS, "invitation", "", ".notice"),
                 new RouteCheck(ANONYMOUS, "second-factor", "", ".login a"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
-                new RouteCheck("founder", "apply", "", ".services a"),
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
                 new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
                 new RouteCheck("founder", "join", "?case=" + sample.examined, ".notice"),
@@ -82,6 +81,19 @@ class EveryRouteIT {
     @Test
     void noRouteIsLeftOut() {
         RouteCheck.assertCoverPackage("org.chancery.console", checks);
+    }
+
+    @Test
+    void noPortalPageHasViolations() throws Exception {
+        RouteCheck.assertNoViolations(
+                console,
+                List.of(
+                        new RouteCheck(ANONYMOUS, "services", "", ".services a"),
+                        new RouteCheck(ANONYMOUS, "services/est", "", "a.start"),
+                        new RouteCheck(ANONYMOUS, "track", "", "#code"),
+                        new RouteCheck(ANONYMOUS, "check", "", ".services a"),
+                        new RouteCheck(ANONYMOUS, "transparency", "", ".services a"),
+                        new RouteCheck(ANONYMOUS, "transparency/performance", "", ROW)));
     }
 
     @Test

@@ -43,7 +43,7 @@ class FeatureTutorialIT {
     void moduleAddsATableACommandAndAScreen() throws Exception {
         compileTutorial();
         int port = PortAllocator.next();
-        Process node = chancery("run", "--port=" + port);
+        Process node = chancery("run", "--empty", "--port=" + port);
         try (ConsoleFixture console = ConsoleFixture.connectTo(port)) {
             await().atMost(Duration.ofMinutes(5)).until(() -> !node.isAlive() || output().contains("Ctrl-C"));
             assertThat(output()).contains("Chancery is ready");

@@ -249,7 +249,7 @@ class ScreensIT {
     @ValueSource(strings = {"zh-CN", "en"})
     void anApplicant(String language) {
         Page page = openPage("founder", language);
-        page.locator(".services a").first().waitFor();
+        page.locator(".navigation").waitFor();
         page.navigate("apply/form/est");
         new FormJsPage(page);
         page.reload();

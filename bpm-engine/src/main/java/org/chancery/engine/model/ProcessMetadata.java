@@ -44,6 +44,7 @@ import org.w3c.dom.Element;
  * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
  * @param templates the template handlers by task id
  * @param openedBy the keys of the services whose cases may open this one
+ * @param legalBasis the provisions in the property {@code legalBasis} of the process itself
  * @param exOfficio whether the office starts cases on its own initiative; see {@link #EX_OFFICIO}
  */
 public record ProcessMetadata(
@@ -67,6 +68,7 @@ public record ProcessMetadata(
         MessageDeclarations messaging,
         Map<String, TemplateTask> templates,
         Set<String> openedBy,
+        List<String> legalBasis,
         boolean exOfficio) {
 
     /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
@@ -196,6 +198,11 @@ public record ProcessMetadata(
                 MessageDeclarations.of(file, process),
                 templates,
                 PublicFacts.parseNames(BpmnDom.property(process, OPENED_BY).orElse("")),
+                BpmnDom.property(process, "legalBasis").stream()
+                        .flatMap(provisions -> Arrays.stream(provisions.split("[;；]")))
+                        .map(String::strip)
+                        .filter(provision -> !provision.isEmpty())
+                        .toList(),
                 start.isEmpty() && declaresExOfficio(process));
     }
 

@@ -24,6 +24,7 @@ import org.chancery.engine.ModelService;
 import org.chancery.engine.OrganisationService;
 import org.chancery.engine.PartyService;
 import org.chancery.engine.ProcessAdminService;
+import org.chancery.engine.PublicCaseService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.SideLedgerAdminService;
@@ -42,6 +43,7 @@ import org.chancery.engine.cases.CaseStarter;
 import org.chancery.engine.cases.DefaultCaseCertificationService;
 import org.chancery.engine.cases.DefaultCaseService;
 import org.chancery.engine.cases.DefaultPartyService;
+import org.chancery.engine.cases.DefaultPublicCaseService;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cases.ServiceTaskDelegate;
 import org.chancery.engine.cases.SuspendedStartFilter;
@@ -97,6 +99,7 @@ import org.chancery.engine.routing.CrossShardInboxService;
 import org.chancery.engine.routing.CrossShardLoginService;
 import org.chancery.engine.routing.CrossShardPartyService;
 import org.chancery.engine.routing.CrossShardProcessAdminService;
+import org.chancery.engine.routing.CrossShardPublicCaseService;
 import org.chancery.engine.routing.CrossShardSlaService;
 import org.chancery.engine.routing.CrossShardUserTaskService;
 import org.chancery.engine.shard.DefaultShardCoordinator;
@@ -322,6 +325,10 @@ public final class EngineBootstrap {
         ServiceRegistry services = new ServiceRegistry();
         services.register(ModelService.class, models);
         services.register(CaseService.class, cases, CrossShardCaseService.class);
+        services.register(
+                PublicCaseService.class,
+                new DefaultPublicCaseService(transactions, models.files(), config.clock()),
+                CrossShardPublicCaseService.class);
         services.register(UserTaskService.class, tasks, CrossShardUserTaskService.class);
         services.register(
                 PartyService.class,

@@ -48,6 +48,10 @@ public final class ScenarioDriver {
         return environment;
     }
 
+    public Actor applicant() {
+        return environment.actors().apply(ScenarioActors.APPLICANT.organisation());
+    }
+
     /** Returns the case that scenario lines refer to. */
     public ScenarioCase currentCase() {
         return findCurrentCase().orElseThrow(() -> new ScenarioStepException("scenario.no-case"));
@@ -99,11 +103,7 @@ public final class ScenarioDriver {
         Map<String, Object> sent = ScenarioValueCodec.toFormValues(parseFields(startForm(service)), values);
         addCase(environment
                 .cases()
-                .start(
-                        ScenarioActors.APPLICANT,
-                        service,
-                        sent,
-                        UUID.randomUUID().toString()));
+                .start(applicant(), service, sent, UUID.randomUUID().toString()));
         jobs.runUntilIdle();
     }
 
@@ -123,7 +123,7 @@ public final class ScenarioDriver {
 
     /** @param actorName see {@link ScenarioActors#named} */
     public void complete(String actorName, String step, Map<String, Object> values) {
-        Actor actor = ScenarioActors.named(actorName);
+        Actor actor = environment.actors().apply(actorName);
         UserTaskService tasks = environment.tasks();
         UserTaskService.Task task = tasks.inbox(actor, currentCase().number()).stream()
                 .filter(open -> open.element().equals(step))
@@ -143,13 +143,13 @@ public final class ScenarioDriver {
     void join(String party) {
         PartyService parties = environment.service(PartyService.class);
         Map<String, String> invitations = new TreeMap<>();
-        parties.list(ScenarioActors.APPLICANT, currentCase().number())
+        parties.list(applicant(), currentCase().number())
                 .forEach(one -> one.invitation().ifPresent(invitation -> invitations.put(one.name(), invitation)));
         if (!invitations.containsKey(party)) {
             throw new ScenarioStepException("scenario.one-of", "word", party, "words", invitations.keySet());
         }
         parties.join(
-                ScenarioActors.named(ScenarioActors.PARTY + party),
+                environment.actors().apply(ScenarioActors.PARTY + party),
                 currentCase().number(),
                 invitations.get(party));
     }
@@ -159,7 +159,7 @@ public final class ScenarioDriver {
         byte[] content = ("%PDF-" + text).getBytes(StandardCharsets.UTF_8);
         environment
                 .service(DocumentService.class)
-                .attach(ScenarioActors.named(actorName), currentCase().number(), fileName, content);
+                .attach(environment.actors().apply(actorName), currentCase().number(), fileName, content);
     }
 
     /** As in the REST API, a worker may set only the variables that the model lists. */

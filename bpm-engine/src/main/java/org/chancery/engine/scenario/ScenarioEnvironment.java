@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
 import org.chancery.engine.BusinessCalendar;
 import org.chancery.engine.EngineServices;
 import org.chancery.engine.persistence.TransactionRunner;
@@ -13,11 +15,12 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
- * The engine in which a scenario runs. Its job executor is disabled.
+ * The engine in which a scenario runs.
  *
  * @param setClock sets the engine's clock
  * @param backgroundTasks runs the leader's background tasks, unless they run automatically
- * @param withRetry runs an action, retrying if a real quorum is unavailable
+ * @param withRetry runs a job, retrying if a real quorum is unavailable
+ * @param actors returns the actor that a scenario names; see {@link ScenarioActors#named}
  */
 public record ScenarioEnvironment(
         EngineServices services,
@@ -27,7 +30,8 @@ public record ScenarioEnvironment(
         InstantSource clock,
         Consumer<Instant> setClock,
         Runnable backgroundTasks,
-        Consumer<Runnable> withRetry)
+        Consumer<Runnable> withRetry,
+        Function<String, Actor> actors)
         implements EngineServices {
 
     static ScenarioEnvironment of(SandboxEngine engine, Optional<BusinessCalendar> calendar) {
@@ -39,7 +43,8 @@ public record ScenarioEnvironment(
                 engine.clock(),
                 engine.clock()::set,
                 engine.services().backgroundTasks(),
-                Runnable::run);
+                Runnable::run,
+                ScenarioActors::named);
     }
 
     @Override

@@ -31,7 +31,7 @@ class ConsoleMessagesTest {
             "(?:NotPermitted|AlreadyDone|InvalidInput|Problem|requireRole)(?:\\.\\w+)?\\(\\s*(?:\"\\w*\",\\s*)?\"([a-z]+\\.[a-z-]+[a-z])\"");
 
     private static final Pattern KEY = Pattern.compile(
-            "(?:\\bt|getTranslation|\\bitem|NavigationItem|PublicLink|link|button|muted)\\(\\s*(?:nav, )?\"([a-z][A-Za-z.-]+[a-z])\"");
+            "(?:\\bt|getTranslation|\\bitem|NavigationItem|new Link|link|button|muted)\\(\\s*(?:nav, )?\"([a-z][A-Za-z.-]+[a-z])\"");
     private static final Pattern PARAMETER = Pattern.compile("\\{[^}]+}");
 
     @Test

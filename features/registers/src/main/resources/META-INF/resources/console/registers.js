@@ -57,3 +57,6 @@ export function uploadCsv(control) {
   });
   control.toggleAttribute('data-ready', true);
 }
+
+// The portal loads this file as a script. The console calls the functions itself.
+document.querySelectorAll('.portal [data-hash]').forEach(checkFile);

@@ -30,6 +30,7 @@ import org.chancery.perf.inbox.InboxBench;
 import org.chancery.perf.ledger.LedgerBench;
 import org.chancery.perf.ledger.LedgerBenchOptions;
 import org.chancery.perf.notifications.NotificationBench;
+import org.chancery.perf.portal.PortalBench;
 import org.chancery.perf.registers.ErasureBench;
 import org.chancery.perf.registers.RegistersBench;
 import org.chancery.perf.scenario.ScenariosBench;
@@ -166,6 +167,12 @@ public final class BenchLauncher {
     void notices(@Parameters(defaultValue = "500") int burst, @Parameters(defaultValue = "1000") int millis)
             throws Exception {
         NotificationBench.run(burst, millis);
+    }
+
+    @Command
+    int portal(@Parameters(defaultValue = "15") int seconds, @Parameters(defaultValue = "3") int rounds)
+            throws Exception {
+        return reportTargets(PortalBench.run(keptDirectory("portal"), Duration.ofSeconds(seconds), rounds));
     }
 
     @Command

@@ -62,7 +62,8 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
         List<String> command = new ArrayList<>(List.of(ChildProcesses.jdkTool("java")));
         command.add("-XX:+ExitOnOutOfMemoryError");
         command.addAll(jvmOptions);
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-jar", jar.toString(), "run", "--profile=demo"));
+        command.addAll(List.of(
+                "--enable-native-access=ALL-UNNAMED", "-jar", jar.toString(), "run", "--empty", "--profile=demo"));
         command.addAll(List.of("--port=" + port, "--data=" + data, "--set=chancery.origin=" + origin));
         return command;
     }

@@ -18,9 +18,11 @@ import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.PublicCaseService;
 
 /** Confirms an application with its case number, next steps and due dates. The URL can be bookmarked. */
 @Route("applied")
@@ -46,6 +48,9 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
         Paragraph caption = new Paragraph(t("applied.number"));
         Span value = Widgets.styled(new Span(number), "case-number");
         Div panel = Widgets.box("confirmation", new H1(t("applied.title")), caption, value);
+        engine.service(PublicCaseService.class)
+                .findTrackingCode(CurrentUser.actor(), number)
+                .ifPresent(code -> panel.add(new Paragraph(t("track.code")), Widgets.span("tracking-code", code)));
         panel.getElement().setAttribute("role", "status");
         add(panel, new H2(t("applied.next")));
         summary.promised()
@@ -55,6 +60,7 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
                 .ifPresent(limit -> add(paragraph("hint", t("applied.statutory", time.longDate(limit, getLocale())))));
         add(
                 new Paragraph(t("applied.action-needed")),
+                new Paragraph(PortalPaths.link("track", t("applied.track"))),
                 new Paragraph(new Anchor("notifications", t("notices.elsewhere"))));
         RouterLink follow = new RouterLink(t("applied.follow"), CaseView.class, number);
         follow.addClassNames("action", "primary");

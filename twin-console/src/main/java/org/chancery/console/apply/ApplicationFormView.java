@@ -1,12 +1,12 @@
 package org.chancery.console.apply;
 
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.HasUrlParameter;
 import com.vaadin.flow.router.NotFoundException;
 import com.vaadin.flow.router.Route;
-import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
@@ -14,6 +14,7 @@ import org.chancery.console.form.FormPanel;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;
@@ -47,7 +48,7 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
         String title = ModelTextCache.localize(service.titles(), getLocale());
         setPageTitle(title);
         removeAll();
-        RouterLink back = Widgets.styled(new RouterLink(t("apply.back"), ServiceCatalogueView.class), "back");
+        Anchor back = Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back");
         add(back, new H1(title), Widgets.hint(t("apply.lead")));
         form = new FormPanel(
                         errors,

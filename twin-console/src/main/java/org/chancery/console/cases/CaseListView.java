@@ -2,7 +2,6 @@ package org.chancery.console.cases;
 
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.NativeButton;
@@ -21,6 +20,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
@@ -105,7 +105,7 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private Div emptyState() {
         Div empty = new Div(new Paragraph(t(query.isBlank() ? "cases.none" : "cases.notfound", query)));
         if (query.isBlank() && applicant) {
-            empty.add(Widgets.styled(new Anchor("apply", t("cases.apply")), "action", "primary"));
+            empty.add(Widgets.styled(PortalPaths.link(PortalPaths.HOME, t("cases.apply")), "action", "primary"));
         }
         empty.addClassName("empty");
         return empty;

@@ -7,6 +7,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.UUID;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Gives every response a policy that allows nothing. Console pages and displayed documents replace it. */
@@ -28,6 +30,13 @@ public final class ContentSecurityPolicyFilter extends OncePerRequestFilter {
         boolean bundle = request.getServletPath().startsWith("/VAADIN/build/");
         response.setHeader(HEADER, bundle ? STRICT + "; script-src 'self'; connect-src 'self'" : STRICT);
         chain.doFilter(request, response);
+    }
+
+    /** Replaces the policy of the response to the current controller request. */
+    public static void replacePolicy(String policy) {
+        ((ServletRequestAttributes) RequestContextHolder.currentRequestAttributes())
+                .getResponse()
+                .setHeader(HEADER, policy);
     }
 
     /** Allows the inline scripts that start Vaadin's client, and no others. */

@@ -205,6 +205,11 @@ public final class LoginTicketFilter extends OncePerRequestFilter implements Log
                 });
     }
 
+    /** Returns whether the browser has sent a ticket, which may be invalid. */
+    public static boolean hasTicket(HttpServletRequest request) {
+        return ticketCookie(request).isPresent();
+    }
+
     private static Optional<String> ticketCookie(HttpServletRequest request) {
         return Optional.ofNullable(request.getCookies()).stream()
                 .flatMap(Arrays::stream)

@@ -24,13 +24,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
-import org.chancery.console.shell.ConsoleModule;
-import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.UnsentInputStorage;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
@@ -63,8 +61,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         ACCOUNT_CLOSED
     }
 
-    public LoginView(
-            Environment environment, LoginProperties settings, PasskeyService passkeys, List<ConsoleModule> modules) {
+    public LoginView(Environment environment, LoginProperties settings, PasskeyService passkeys) {
         super("login.title");
         this.passkeys = passkeys;
         addClassName("login");
@@ -72,11 +69,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         form.setForgotPasswordButtonVisible(false);
         form.setI18n(i18n("login.wrong.title", t("login.wrong.text")));
         add(new H1(t("login.title")), errorArea, form, accountLinks(settings), alternativeMethods(settings.provider()));
-        add(Widgets.styled(new Paragraph(new Anchor("verify", t("login.verify"))), "hint"));
-        modules.stream()
-                .flatMap(module -> module.publicLinks().stream())
-                .forEach(link -> add(new Paragraph(new Anchor(link.path(), t(link.key())))));
-
+        add(new Paragraph(PortalPaths.link(PortalPaths.HOME, t("login.portal"))));
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
             add(demoSection());
         }
@@ -194,19 +187,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         section.addClassName("demo");
         Paragraph instructions = new Paragraph(t("login.demo.text") + " ");
         instructions.add(new Code(DemoAccounts.PASSWORD));
-        DataTable rows = DataTable.translated(
-                "login.demo.caption", "login.demo.username", "login.demo.person", "login.demo.duty");
-        for (DemoAccounts.DemoUser person : DemoAccounts.ALL) {
-            rows.addRow(
-                    new Code(person.username()),
-                    text(getLocale().getLanguage().equals("en") ? person.en() : person.zh()),
-                    text(roleLabel(person)));
-        }
-        section.add(new H2(t("login.demo.title")), instructions, rows);
+        section.add(new H2(t("login.demo.title")), instructions, new DemoPersonaForm(this));
         return section;
-    }
-
-    private String roleLabel(DemoAccounts.DemoUser person) {
-        return person.role() == Role.CLERK ? t("org." + person.organisation()) : t("role." + person.role());
     }
 }

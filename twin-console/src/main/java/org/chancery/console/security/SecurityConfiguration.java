@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import com.vaadin.flow.shared.ApplicationConstants;
 import com.vaadin.flow.spring.security.VaadinSecurityConfigurer;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.engine.Engine;
 import org.chancery.engine.LoginService.AuthMethod;
 import org.springframework.context.annotation.Bean;
@@ -34,6 +36,7 @@ import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.web.DefaultSecurityFilterChain;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.authentication.AnonymousAuthenticationFilter;
 import org.springframework.security.web.authentication.session.ChangeSessionIdAuthenticationStrategy;
@@ -137,23 +140,38 @@ public class SecurityConfiguration {
         });
     }
 
-    /** Public resources for verifying the log. */
+    /** Sends a visitor from the root path to the portal. The console's own requests to that path have a type. */
+    @Bean
+    @Order(0)
+    SecurityFilterChain visitorFilterChain() {
+        return new DefaultSecurityFilterChain(
+                request -> request.getMethod().equals("GET")
+                        && request.getRequestURI().equals(request.getContextPath() + "/")
+                        && request.getParameter(ApplicationConstants.REQUEST_TYPE_PARAMETER) == null
+                        && !LoginTicketFilter.hasTicket(request),
+                (request, response, chain) -> ((HttpServletResponse) response).sendRedirect(PortalPaths.HOME));
+    }
+
+    /** The portal, and the public resources for verifying the log. */
     @Bean
     @Order(2)
     SecurityFilterChain publicFilterChain(HttpSecurity http) throws Exception {
-        return http.securityMatcher(
-                        "/checkpoint",
-                        "/log.vkey",
-                        "/log.keys",
-                        "/log.policy",
-                        "/officers.vkey",
-                        "/tile/**",
-                        "/ledgers/**",
-                        "/checkers.vkey",
-                        "/certification.policy",
-                        "/lawfulness/*",
-                        "/models/{sha256:[A-Za-z0-9_-]{43}}",
-                        "/console/**")
+        String[] portal =
+                PortalPaths.ROOTS.stream().map(root -> "/" + root + "/**").toArray(String[]::new);
+        return http.securityMatchers(paths -> paths.requestMatchers(portal)
+                        .requestMatchers(
+                                "/checkpoint",
+                                "/log.vkey",
+                                "/log.keys",
+                                "/log.policy",
+                                "/officers.vkey",
+                                "/tile/**",
+                                "/ledgers/**",
+                                "/checkers.vkey",
+                                "/certification.policy",
+                                "/lawfulness/*",
+                                "/models/{sha256:[A-Za-z0-9_-]{43}}",
+                                "/console/**"))
                 .authorizeHttpRequests(rules -> rules.anyRequest().permitAll())
                 .headers(SecurityConfiguration::configureHsts)
                 .csrf(AbstractHttpConfigurer::disable)
@@ -198,7 +216,7 @@ public class SecurityConfiguration {
                 .authorizeHttpRequests(
                         rules -> rules.requestMatchers("/receipts/**").authenticated())
                 .with(VaadinSecurityConfigurer.vaadin(), console -> {
-                    console.loginView(LoginView.class)
+                    console.loginView(LoginView.class, "/login")
                             .addLogoutHandler(ticketFilter)
                             .anyRequest(AuthorizeHttpRequestsConfigurer.AuthorizedUrl::authenticated);
                     provider.map(OidcLoginFilter::logoutHandler).ifPresent(console::logoutSuccessHandler);

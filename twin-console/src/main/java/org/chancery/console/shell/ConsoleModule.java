@@ -39,11 +39,6 @@ public interface ConsoleModule {
         return List.of();
     }
 
-    /** Returns the links to public pages that the sign-in page shows. */
-    default List<PublicLink> publicLinks() {
-        return List.of();
-    }
-
     /** Creates the panels that a case page shows. */
     default List<CasePanel> casePanels() {
         return List.of();
@@ -53,9 +48,6 @@ public interface ConsoleModule {
     default List<Component> taskPanels(String caseNumber) {
         return List.of();
     }
-
-    /** @param key the message key of the link's text */
-    record PublicLink(String key, String path) {}
 
     /** A component of the case page. It hides itself if it has nothing to show. */
     interface CasePanel extends HasElement {

@@ -4,6 +4,7 @@ import com.vaadin.flow.i18n.I18NProvider;
 import java.text.MessageFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.ResourceBundle;
@@ -20,9 +21,16 @@ public final class MessageBundles implements I18NProvider {
             ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
 
     private final List<String> bundles;
+    private final Map<Locale, String> officeNames;
 
     /** @param bundles base names, in lookup order */
     public MessageBundles(List<String> bundles) {
+        this(bundles, Map.of());
+    }
+
+    /** @param officeNames replace the product's name, by language; an empty one replaces nothing */
+    public MessageBundles(List<String> bundles, Map<Locale, String> officeNames) {
+        this.officeNames = Map.copyOf(officeNames);
         this.bundles = List.copyOf(bundles);
     }
 
@@ -47,6 +55,10 @@ public final class MessageBundles implements I18NProvider {
 
     public Optional<String> find(String key, Locale locale) {
         Locale language = locale.getLanguage().equals("en") ? ENGLISH : CHINESE;
+        if (key.equals("product.name")
+                && !officeNames.getOrDefault(language, "").isEmpty()) {
+            return Optional.of(officeNames.get(language));
+        }
         for (String base : bundles) {
             try {
                 ResourceBundle bundle =

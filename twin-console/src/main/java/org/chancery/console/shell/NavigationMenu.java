@@ -36,7 +36,7 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
 
     /** One item per page. If two items share a path, the first that matches the user applies. */
     static final List<NavigationItem> ITEMS = List.of(
-            item("nav.apply", "apply", Group.WORK, "apply", APPLICANT),
+            item("nav.apply", PortalPaths.HOME, Group.WORK, "apply", APPLICANT),
             item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
             item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK, SUPERVISOR),
             item("nav.asked", "inbox", Group.WORK, "inbox", APPLICANT),
@@ -65,7 +65,7 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
 
     /** The default start page for each role. The first entry that matches one of the user's roles applies. */
     static final List<Map.Entry<Role, String>> HOMES = List.of(
-            Map.entry(APPLICANT, "apply"),
+            Map.entry(APPLICANT, "cases"),
             Map.entry(CITY_OPERATOR, "ledger"),
             Map.entry(CLERK, "inbox"),
             Map.entry(SUPERVISOR, "deadlines"),
@@ -119,7 +119,7 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
     }
 
     private Anchor link(NavigationItem item) {
-        Anchor link = new Anchor(item.path(), getTranslation(item.key()));
+        Anchor link = PortalPaths.link(item.path(), getTranslation(item.key()));
         link.getElement().setAttribute("data-icon", item.icon());
         links.put(item.path(), link);
         if (links.size() <= MAX_SHORTCUTS) {

@@ -17,11 +17,11 @@ import java.util.Optional;
  */
 public final class UserPreferences implements VaadinServiceInitListener {
 
-    private static final String LANGUAGE = "chancery-language";
-    private static final String SCHEME = "chancery-scheme";
-    private static final String TEXT_SIZE = "chancery-type";
+    public static final String LANGUAGE = "chancery-language";
+    public static final String SCHEME = "chancery-scheme";
+    public static final String TEXT_SIZE = "chancery-type";
     private static final String SINGLE_KEYS = "chancery-single-keys";
-    private static final int YEAR_SECONDS = 365 * 24 * 3600;
+    public static final int YEAR_SECONDS = 365 * 24 * 3600;
 
     @Override
     public void serviceInit(ServiceInitEvent init) {

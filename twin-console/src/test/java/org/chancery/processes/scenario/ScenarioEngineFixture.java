@@ -120,7 +120,8 @@ public final class ScenarioEngineFixture implements AutoCloseable {
                 clock,
                 clock::move,
                 this::recordSnapshot,
-                retry::run));
+                retry::run,
+                ScenarioActors::named));
     }
 
     private Object intercept(ServiceCall call) {

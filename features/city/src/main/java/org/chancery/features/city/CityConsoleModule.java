@@ -78,13 +78,7 @@ record CityConsoleModule(
                 "city-map.css",
                 "city-sizes.css",
                 "devices.css",
-                "households.css",
-                "effects.css");
-    }
-
-    @Override
-    public List<PublicLink> publicLinks() {
-        return settings.enabled() ? List.of(new PublicLink("effects.title", "city/effects")) : List.of();
+                "households.css");
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
@@ -80,7 +81,7 @@ class ApplicantRatingPanel extends Section implements ConsoleModule.CasePanel {
         if (rating.grade().isNegative() && rating.followUp().isEmpty()) {
             body.add(new Paragraph(getTranslation("rate.unfollowed")));
         }
-        links.add(new Anchor("ratings", getTranslation("rate.public")));
+        links.add(PortalPaths.link(RatingsController.PATH, getTranslation("rate.public")));
         body.add(links);
     }
 

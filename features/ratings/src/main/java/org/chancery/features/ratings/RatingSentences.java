@@ -2,7 +2,6 @@ package org.chancery.features.ratings;
 
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.engine.scenario.ScenarioAssertion;
 import org.chancery.engine.scenario.ScenarioDriver;
 import org.chancery.engine.scenario.ScenarioExtension.Sentence;
@@ -37,7 +36,7 @@ final class RatingSentences {
         Grade grade = line.enumArgument(0, Grade.class);
         String number = driver.currentCase().number();
         RatingService ratings = driver.environment().service(RatingService.class);
-        ratings.rate(ScenarioActors.APPLICANT, number, grade, line.textValue("comment"), line.textValue("phone"));
+        ratings.rate(driver.applicant(), number, grade, line.textValue("comment"), line.textValue("phone"));
         currentRating(driver).followUp().ifPresent(driver::addCase);
     }
 
@@ -48,7 +47,7 @@ final class RatingSentences {
     private static Rating currentRating(ScenarioDriver driver) {
         return driver.environment()
                 .service(RatingService.class)
-                .find(ScenarioActors.APPLICANT, driver.currentCase().number())
+                .find(driver.applicant(), driver.currentCase().number())
                 .orElseThrow(() -> new ScenarioStepException("scenario.not-rated"));
     }
 }

@@ -31,12 +31,11 @@ record RatingsConsoleModule(Engine engine, ErrorMessages errors, ModelTextCache 
     @Override
     public List<NavigationItem> navigationItems() {
         return List.of(new NavigationItem(
-                "nav.ratings", "ratings", NavigationItem.Group.TRUST, "star", Set.of(Actor.Role.values())));
-    }
-
-    @Override
-    public List<PublicLink> publicLinks() {
-        return List.of(new PublicLink("rate.public", "ratings"));
+                "nav.ratings",
+                RatingsController.PATH,
+                NavigationItem.Group.TRUST,
+                "star",
+                Set.of(Actor.Role.values())));
     }
 
     @Override

@@ -51,7 +51,8 @@ class RatingScreensIT {
         String number = RegistrationCaseFixture.createRefused(console).number();
         Page chinese = console.openAs("founder");
         Page english = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
-        assertThat(english.locator(".navigation a[href=ratings]")).hasText("Ratings");
+        assertThat(english.locator(".navigation a[href='transparency/ratings']"))
+                .hasText("Ratings");
         english.navigate("case/" + number);
         english.getByText("Send rating").click();
         assertThat(english.locator(".own-rating")).containsText("Choose one of the five grades");
@@ -62,8 +63,8 @@ class RatingScreensIT {
         checkFollowUp(number);
         for (String language : List.of("zh-CN", "en")) {
             Page anonymous = console.openAnonymous(language, ColorScheme.LIGHT, 1280, 800);
-            anonymous.navigate("login");
-            anonymous.locator("a[href=ratings]").click();
+            anonymous.navigate("transparency");
+            anonymous.locator("a[href='transparency/ratings']").click();
             assertThat(anonymous.locator("tbody tr").nth(3)).containsText("100%");
             screens.check(anonymous, "ratings", language);
             assertThat(new HtmlCodeSniffer().errors(anonymous)).isEmpty();

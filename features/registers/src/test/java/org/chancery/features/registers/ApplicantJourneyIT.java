@@ -142,7 +142,7 @@ class ApplicantJourneyIT {
         english.navigate(url);
         assertThat(english.locator(".notice")).hasText("Not valid: revoked");
         screens.check(english, "issued", "en");
-        english.navigate("issued/forged");
+        english.navigate("check/document/forged");
         assertThat(english.locator(".notice")).containsText("This office has not issued this document");
         screens.screenshot(english, "issued-unknown");
         assertThat(screens.findings()).isEmpty();

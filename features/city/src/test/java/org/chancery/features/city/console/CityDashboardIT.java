@@ -389,7 +389,7 @@ class CityDashboardIT extends CityDashboardFixture {
                 .until(() -> !city.services().cityCases().effects(1).isEmpty());
         Page anonymous = console.openAnonymous("en", ColorScheme.LIGHT, 1280, 800);
         opened.add(anonymous);
-        anonymous.navigate("city/effects");
+        anonymous.navigate("transparency/city");
         assertThat(anonymous.locator(".effect-better"))
                 .containsText(
                         Pattern.compile(meter.name("en") + ".*trusted before the inspection, and \\d+% after it"));

@@ -48,11 +48,11 @@ class CityDisabledIT {
     @Test
     void noRouteHasViolations() throws Exception {
         List<RouteCheck> checks = List.of(
-                new RouteCheck(ANONYMOUS, "city/effects", "", ".effects .empty"),
+                new RouteCheck(ANONYMOUS, "transparency/city", "", ".effects .empty"),
                 new RouteCheck("admin", "city", "", ".screen .empty"),
                 new RouteCheck("admin", "devices", "", ".devices .notice"));
 
-        RouteCheck.assertCoverPackage("org.chancery.features.city", checks);
+        RouteCheck.assertCoverPackage("org.chancery.features.city", checks.subList(1, checks.size()));
         RouteCheck.assertNoViolations(console, checks);
     }
 

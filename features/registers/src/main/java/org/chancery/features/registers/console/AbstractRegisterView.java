@@ -1,15 +1,13 @@
 package org.chancery.features.registers.console;
 
+import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.QueryParameters;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.StringJoiner;
-import org.chancery.console.account.CurrentUser;
+import java.util.function.Consumer;
+import org.chancery.console.portal.HtmlPage;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
@@ -47,12 +45,16 @@ abstract class AbstractRegisterView extends AbstractConsoleView implements Befor
             removeAll();
             addHeading("registers", t("registers.all"), t("registers.title"));
             add(context.errors().banner(error, getLocale()));
-            if (error instanceof EngineException.NotFound && CurrentUser.find().isEmpty()) {
-                Anchor signIn = new Anchor("login", t("registers.sign-in"));
-                signIn.setRouterIgnore(true);
-                add(new Paragraph(signIn));
-            }
         }
+    }
+
+    /** Adds a page that the portal also shows. */
+    final void addPage(Consumer<HtmlPage> writer) {
+        HtmlPage page = new HtmlPage(context.messages(), getLocale(), query::getSingleParameter);
+        writer.accept(page);
+        setPageTitle(page.title());
+        add(new Html(HtmlPage.toHtml(page.content())));
+        getElement().executeJs("this.querySelector('[autofocus]')?.focus()");
     }
 
     final void addHeading(String backUrl, String backText, String title) {
@@ -77,14 +79,7 @@ abstract class AbstractRegisterView extends AbstractConsoleView implements Befor
      * @param parameters alternating names and values; empty values are omitted
      */
     final String url(String path, Object... parameters) {
-        StringJoiner pairs = new StringJoiner("&", "?", "").setEmptyValue("");
-        for (int i = 0; i < parameters.length; i += 2) {
-            String value = parameters[i + 1].toString();
-            if (!value.isEmpty()) {
-                pairs.add(parameters[i] + "="
-                        + URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20"));
-            }
-        }
-        return "registers/" + register.declaration().name() + path + pairs;
+        return RegisterPageWriter.withQuery(
+                "registers/" + register.declaration().name() + path, parameters);
     }
 }

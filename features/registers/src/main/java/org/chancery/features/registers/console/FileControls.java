@@ -21,15 +21,11 @@ final class FileControls {
 
     private FileControls() {}
 
-    /** Creates a control that compares a file's SHA-256 with the given one. The file stays in the browser. */
-    static Div hashCheck(Component view, String hash, int version) {
-        Div control = fileField(
-                "file-check", view.getTranslation("registers.file"), view.getTranslation("registers.file.hint"));
-        control.getElement().setAttribute("data-hash", hash);
-        Stream.of("same", "different", "failed")
-                .forEach(result -> control.getElement()
-                        .setAttribute("data-" + result, view.getTranslation("registers.file." + result, version)));
-        return start(control, "checkFile");
+    /** Starts the controls in this view that compare a file with an entry's hash. */
+    static void startFileChecks(Component view) {
+        view.getElement()
+                .executeJs(
+                        SCRIPT + ".then((script) => this.querySelectorAll('[data-hash]').forEach(script.checkFile))");
     }
 
     /** Creates a control that posts a CSV file, with the headers {@code X-Filename}, {@code X-Update} and {@code X-Action}. */

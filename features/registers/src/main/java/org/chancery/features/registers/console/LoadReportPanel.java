@@ -2,6 +2,8 @@ package org.chancery.features.registers.console;
 
 import com.vaadin.flow.component.html.Div;
 import java.util.List;
+import org.chancery.console.portal.HtmlElements;
+import org.chancery.console.portal.HtmlTable;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.Widgets;
@@ -21,7 +23,7 @@ class LoadReportPanel extends Div {
         if (report.problems().isEmpty()) {
             return;
         }
-        StaticTable table = new StaticTable(
+        HtmlTable table = new HtmlTable(
                 getTranslation("registers.report.invalid"),
                 List.of(
                         getTranslation("registers.row"),
@@ -29,9 +31,9 @@ class LoadReportPanel extends Div {
                         getTranslation("registers.problem")));
         for (Problem problem : report.problems()) {
             table.addRow(List.of(
-                    StaticTable.text(problem.line() == 0 ? "–" : String.valueOf(problem.line())),
-                    StaticTable.text(problem.field().isEmpty() ? "–" : problem.field()),
-                    StaticTable.text(formatter.explain(problem, errors, getLocale()))));
+                    HtmlElements.text(problem.line() == 0 ? "–" : String.valueOf(problem.line())),
+                    HtmlElements.text(problem.field().isEmpty() ? "–" : problem.field()),
+                    HtmlElements.text(formatter.explain(problem, errors, getLocale()))));
         }
         add(table.toComponent());
         if (report.problems().size() == Report.MAX_PROBLEMS) {

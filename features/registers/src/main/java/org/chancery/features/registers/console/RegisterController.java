@@ -119,14 +119,14 @@ class RegisterController {
 
     private void requireKey(String register, String key) {
         context.registers().get(reader(), register);
-        if (!RegisterEntryView.isKey(key)) {
+        if (!RegisterEntryWriter.isKey(key)) {
             throw new ServerWebInputException("key");
         }
     }
 
     private static <T> Optional<T> parse(Optional<String> time, Function<String, T> parser) {
         return time.map(text ->
-                RegisterEntryView.parseTime(text, parser).orElseThrow(() -> new ServerWebInputException("time")));
+                RegisterEntryWriter.parseTime(text, parser).orElseThrow(() -> new ServerWebInputException("time")));
     }
 
     private static ResponseEntity<byte[]> download(String name, String extract) {

@@ -13,6 +13,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.portal.HtmlElements;
+import org.chancery.console.portal.HtmlTable;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.ConfirmationBanner;
@@ -30,7 +32,7 @@ import org.chancery.features.registers.RegisterLoadService.Row;
 import org.chancery.features.registers.RegisterLoadService.State;
 
 /** Shows a load for review, and its progress once it is approved. The URL may name the {@code part} of its rows. */
-@Route(value = AbstractRegisterView.ROUTE + "/loads/:load([\\w-]+)", layout = RegisterLayout.class)
+@Route(AbstractRegisterView.ROUTE + "/loads/:load([\\w-]+)")
 @RolesAllowed({"CLERK", "SUPERVISOR"})
 public class RegisterLoadView extends AbstractRegisterView {
 
@@ -182,14 +184,14 @@ public class RegisterLoadView extends AbstractRegisterView {
                 .filter(column -> rows.stream().anyMatch(row -> row.cells().containsKey(column)))
                 .toList();
         String title = t("registers.load.review", part, load.batches());
-        StaticTable table = new StaticTable(
+        HtmlTable table = new HtmlTable(
                 title,
                 Stream.concat(Stream.of(t("registers.row")), columns.stream().map(this::columnLabel))
                         .toList());
         rows.forEach(row -> table.addRow(Stream.concat(
                         Stream.of(String.valueOf(row.line())),
                         columns.stream().map(column -> row.cells().getOrDefault(column, "")))
-                .map(StaticTable::text)
+                .map(HtmlElements::text)
                 .toList()));
         Div pager = Widgets.box("pager");
         if (part > 1) {

@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.portal.HtmlElements;
+import org.chancery.console.portal.HtmlTable;
 import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.FeedbackArea;
@@ -32,7 +34,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.util.StringUtils;
 
 /** Lets the custodian's clerks check and propose a CSV file, and lists the register's loads. */
-@Route(value = AbstractRegisterView.ROUTE + "/loads", layout = RegisterLayout.class)
+@Route(AbstractRegisterView.ROUTE + "/loads")
 @RolesAllowed({"CLERK", "SUPERVISOR"})
 public class RegisterLoadsView extends AbstractRegisterView {
 
@@ -64,7 +66,7 @@ public class RegisterLoadsView extends AbstractRegisterView {
             add(Widgets.emptyState(t("registers.loads.none")));
             return;
         }
-        StaticTable table = new StaticTable(
+        HtmlTable table = new HtmlTable(
                 t("registers.loads.list"),
                 List.of(
                         t("registers.load.file"),
@@ -73,10 +75,10 @@ public class RegisterLoadsView extends AbstractRegisterView {
                         t("registers.load.state")));
         for (Load load : loads) {
             table.addRow(List.of(
-                    StaticTable.anchor(url("/loads/" + load.id()), RegisterLoadView.title(load)),
-                    StaticTable.text(context.time().dateTime(load.createdAt(), getLocale())),
-                    StaticTable.text(String.valueOf(load.expected().rows())),
-                    StaticTable.text(t("registers.state." + load.state()))));
+                    HtmlElements.link(url("/loads/" + load.id()), RegisterLoadView.title(load)),
+                    HtmlElements.text(context.time().dateTime(load.createdAt(), getLocale())),
+                    HtmlElements.text(String.valueOf(load.expected().rows())),
+                    HtmlElements.text(t("registers.state." + load.state()))));
         }
         add(table.toComponent());
     }

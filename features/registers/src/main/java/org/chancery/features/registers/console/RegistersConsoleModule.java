@@ -41,11 +41,6 @@ class RegistersConsoleModule implements ConsoleModule {
     }
 
     @Override
-    public List<PublicLink> publicLinks() {
-        return List.of(new PublicLink("registers.public", "registers"));
-    }
-
-    @Override
     public List<String> stylesheets() {
         return List.of("registers.css");
     }

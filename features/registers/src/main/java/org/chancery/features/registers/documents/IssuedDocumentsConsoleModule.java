@@ -50,6 +50,6 @@ record IssuedDocumentsConsoleModule(
                 : publicUrl.replaceAll("/+$", "");
         return typesetter.render(
                 new DocumentPageWriter(word(document, MessageBundles.CHINESE), word(document, MessageBundles.ENGLISH))
-                        .write(base + "/" + DocumentCheckView.PATH + "/" + code));
+                        .write(base + "/" + DocumentCheckController.PATH + "/" + code));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
@@ -47,8 +48,8 @@ class IssuedDocumentsPanel extends Section implements ConsoleModule.CasePanel {
                             new Anchor(
                                     request -> download(request, user, document, locale),
                                     getTranslation("issued.download")),
-                            new Anchor(
-                                    DocumentCheckView.PATH + "/" + document.code(),
+                            PortalPaths.link(
+                                    DocumentCheckController.PATH + "/" + document.code(),
                                     getTranslation("issued." + document.validity()))));
         }
         removeAll();

@@ -284,12 +284,12 @@ class RegisterConsoleIT {
     @Test
     void visitorSearchesAnOpenRegisterAndChecksAFile() throws Exception {
         Page page = console.openAnonymous("en", ColorScheme.LIGHT, 1280, 800);
-        page.navigate("login");
-        page.locator("a[href=registers]").click();
+        page.navigate("transparency");
+        page.locator("a[href='transparency/registers']").click();
         assertThat(page.locator(".rows")).containsText("Bylaws");
         assertThat(page.locator(".rows")).not().containsText("Land plots");
         screens.check(page, "registers", "en");
-        page.locator("a[href='registers/bylaws']").click();
+        page.locator("a[href='transparency/registers/bylaws']").click();
         page.getByText("Next page").click();
         assertThat(page.locator("tbody tr")).hasCount(10);
         page.locator("#register-field").selectOption("topic");
@@ -309,7 +309,7 @@ class RegisterConsoleIT {
         screens.check(page, "open-entry", "en");
         assertThat(new HtmlCodeSniffer().errors(page)).isEmpty();
 
-        page.navigate("registers/bylaws?q="
+        page.navigate("transparency/registers/bylaws?q="
                 + URLEncoder.encode("<b>a+b&c=%41 #1", UTF_8).replace("+", "%20"));
         page.getByText("Get proof that there is no entry").click();
         assertThat(page.locator("h1")).hasText("<b>a+b&c=%41 #1");
@@ -317,8 +317,10 @@ class RegisterConsoleIT {
                 .contains("a+b&c=%41 #1")
                 .doesNotContain("\"entry\"");
         screens.screenshot(page, "absent-en");
-        page.navigate("registers/plots");
-        assertThat(page.locator(".notice-problem")).containsText("Not found");
+        assertThat(console.browserErrors).isEmpty();
+        assertThat(page.navigate("transparency/registers/plots").status()).isEqualTo(404);
+        assertThat(page.locator("h1")).hasText("Page not found");
+        console.browserErrors.clear();
         screens.screenshot(page, "not-found-en");
     }
 

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.chancery.console.portal.HtmlElements;
+import org.chancery.console.portal.HtmlTable;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService.Change;
@@ -62,9 +64,9 @@ class RegisterFormatterTest {
 
     @Test
     void tableEscapesItsTexts() {
-        StaticTable table = new StaticTable("<i>", List.of("\"><i>"));
-        table.addRow(List.of(StaticTable.text("<i>")));
-        table.addRow(List.of(StaticTable.anchor("registers/\"><i>", "<i>")));
+        HtmlTable table = new HtmlTable("<i>", List.of("\"><i>"));
+        table.addRow(List.of(HtmlElements.text("<i>")));
+        table.addRow(List.of(HtmlElements.link("registers/\"><i>", "<i>")));
 
         assertThat(Jsoup.parse(table.toComponent().getInnerHtml()).select("i")).isEmpty();
     }

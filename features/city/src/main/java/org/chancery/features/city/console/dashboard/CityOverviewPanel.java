@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
@@ -112,7 +113,7 @@ class CityOverviewPanel extends Section {
                                 .map(effect -> new Paragraph(
                                         new Text(describeEffect(view, effect) + " "),
                                         view.caseLink(effect.caseNumber())))),
-                        Widgets.box("city-places", new Anchor("city/effects", view.t("effects.title"))));
+                        Widgets.box("city-places", PortalPaths.link("transparency/city", view.t("effects.title"))));
     }
 
     static String describeEffect(CityViewModel view, CityCaseService.Effect effect) {

@@ -1,0 +1,96 @@
+package org.chancery.features.registers.documents;
+
+import static org.chancery.console.portal.HtmlElements.facts;
+import static org.chancery.console.portal.HtmlElements.field;
+import static org.chancery.console.portal.HtmlElements.form;
+import static org.chancery.console.portal.HtmlElements.input;
+import static org.chancery.console.portal.HtmlElements.notice;
+import static org.chancery.console.portal.HtmlElements.paragraph;
+
+import com.vaadin.flow.server.auth.AnonymousAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.chancery.console.portal.HtmlPage;
+import org.chancery.console.portal.PortalModule;
+import org.chancery.console.portal.PortalModule.Link;
+import org.chancery.console.portal.PortalRenderer;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
+import org.chancery.features.registers.IssuedDocumentService.Validity;
+import org.jsoup.nodes.Element;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The public page behind a document's QR code: whether it is valid today, and the fields that its pack discloses. */
+@RestController
+@AnonymousAllowed
+record DocumentCheckController(IssuedDocumentsConsoleModule module, PortalRenderer portal) implements PortalModule {
+
+    static final String PATH = "check/document";
+
+    @Override
+    public List<Link> checkLinks() {
+        return List.of(new Link("issued.check", PATH));
+    }
+
+    /** Accepts the whole address that is printed on a document, or only its last part. */
+    @GetMapping("/" + PATH)
+    ResponseEntity<String> ask(HttpServletRequest request) {
+        return portal.render(request, page -> {
+            String entered = page.parameter("code");
+            if (entered.isEmpty()) {
+                addForm(page.heading(page.t("issued.check")));
+            } else {
+                check(page, entered.substring(entered.lastIndexOf('/') + 1));
+            }
+        });
+    }
+
+    @GetMapping("/" + PATH + "/{code}")
+    ResponseEntity<String> scanned(HttpServletRequest request, @PathVariable String code) {
+        return portal.render(request, page -> check(page, code));
+    }
+
+    private void check(HtmlPage page, String code) {
+        module.documents()
+                .check(code)
+                .ifPresentOrElse(
+                        document -> show(page, document),
+                        () -> addForm(page.heading(page.t("issued.check"))
+                                .add(notice(
+                                        MessageBanner.Kind.PROBLEM,
+                                        page.t("issued.unknown"),
+                                        page.t("issued.unknown.text")))));
+    }
+
+    private static void addForm(HtmlPage page) {
+        Element code = input("code", "code", page.parameter("code"))
+                .attr("required", true)
+                .attr("autocapitalize", "none")
+                .attr("spellcheck", "false");
+        page.add(form(
+                PATH, page.t("issued.check.submit"), field(page.t("issued.code"), page.t("issued.code.hint"), code)));
+    }
+
+    private void show(HtmlPage page, IssuedDocument document) {
+        DocumentWording words = module.word(document, page.locale());
+        List<Map.Entry<String, String>> facts = new ArrayList<>();
+        document.fields().forEach(field -> facts.add(Map.entry(words.label(field), words.value(field))));
+        facts.add(Map.entry(page.t("issued.issuer"), words.issuer()));
+        facts.add(Map.entry(page.t("issued.day"), document.issuedOn().toString()));
+        page.heading(words.title())
+                .add(
+                        notice(
+                                document.validity() == Validity.VALID
+                                        ? MessageBanner.Kind.DONE
+                                        : MessageBanner.Kind.PROBLEM,
+                                page.t("issued." + document.validity()),
+                                ""),
+                        facts(facts),
+                        paragraph(page.t("issued.compare")));
+    }
+}

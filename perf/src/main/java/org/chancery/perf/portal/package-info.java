@@ -1,0 +1,2 @@
+/** The benchmark of the public portal. */
+package org.chancery.perf.portal;

@@ -1,0 +1,18 @@
+package org.chancery.console.demo;
+
+import org.springframework.stereotype.Component;
+
+/** How many of the demo's scenarios have been played. Thread-safe. */
+@Component
+public final class DemoProgress {
+
+    private volatile int percent = 100;
+
+    public void set(int played, int total) {
+        percent = played * 100 / total;
+    }
+
+    public int percent() {
+        return percent;
+    }
+}
