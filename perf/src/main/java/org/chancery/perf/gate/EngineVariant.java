@@ -21,8 +21,12 @@ import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.ProcessEngineConfigurer;
 import org.chancery.engine.node.EngineBootstrap;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.SchemaInstaller;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardCoordinator;
+import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.processes.ShippedPacks;
@@ -82,12 +86,24 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
             new SchemaInstaller().create(connection);
             connection.commit();
         }
-        EngineBootstrap bootstrap = new EngineBootstrap(config, keys);
+        ShardContext shard = ShardContext.standalone(CLOCK);
+        EngineBootstrap bootstrap = new EngineBootstrap(config, keys, shard);
         ProcessEngineConfigurationImpl settings = ProcessEngineConfigurer.configure(
                 name, database, CLOCK, List.of(bootstrap.plugin()), Map.of(), Optional.empty());
         settings.buildProcessEngine();
         EngineBootstrap.Components services =
                 bootstrap.open(settings, unused, leaf -> Optional.empty(), of -> Optional.empty(), Optional::empty);
+        shard.replicas()
+                .add(
+                        new ShardReplica( // task templates read their model through it
+                                shard.name(),
+                                new TransactionRunner(settings),
+                                services.models(),
+                                unused,
+                                keys,
+                                leaf -> Optional.empty(),
+                                () -> 0,
+                                services.services().service(ShardCoordinator.class)));
         services.deployServices().run();
         return new EngineVariant(
                 name, services.services().cases(), services.services().tasks(), () -> {
