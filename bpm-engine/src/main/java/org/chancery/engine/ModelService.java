@@ -72,6 +72,10 @@ public interface ModelService {
     @Permission(PUBLIC)
     String form(@RouteById String definitionId, String formKey);
 
+    /** Returns who does each task of a process definition, and who enters each field. */
+    @Permission(PUBLIC)
+    ServiceOutline outline(@RouteById String definitionId);
+
     /**
      * Returns the UI texts deployed with a process.
      *

@@ -14,8 +14,11 @@ import org.w3c.dom.Node;
 final class ControlTermScanner {
 
     private static final Pattern WORD = Pattern.compile("(?U)\\w+");
-    private static final Set<String> NON_CONTROL_PROPERTIES =
-            Set.of(ProcessMetadata.WORKER_INPUTS, ProcessMetadata.WORKER_RESULTS, "inboxColumns");
+    private static final Set<String> NON_CONTROL_PROPERTIES = Set.of(
+            ProcessMetadata.WORKER_INPUTS,
+            ProcessMetadata.WORKER_RESULTS,
+            "inboxColumns",
+            ProcessMetadata.REASON_FIELDS);
     private static final Set<String> CONTROL_ELEMENTS = Set.of(
             "conditionExpression",
             "condition",

@@ -12,6 +12,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.ServiceOutline;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
@@ -151,6 +152,12 @@ public final class DefaultModelService implements ModelService {
     public String form(String definitionId, String formKey) {
         return files.formText(requireDefinition(definitionId).getDeploymentId(), formKey)
                 .orElseThrow(() -> new EngineException.NotFound("form", formKey));
+    }
+
+    @Override
+    public ServiceOutline outline(String definitionId) {
+        return transactions.run(connection -> ServiceOutlineFactory.create(
+                files, requireDefinition(definitionId).getId()));
     }
 
     @Override

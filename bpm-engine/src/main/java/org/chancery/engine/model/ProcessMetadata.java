@@ -42,6 +42,7 @@ import org.w3c.dom.Element;
  * @param jurisdiction the key of the start form field that selects the case's office and shard
  * @param mainShardOnly whether its cases stay in the main shard, whatever their jurisdiction
  * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
+ * @param reasonFields the keys of the fields that the case page shows as the reason for a refusal
  * @param templates the template handlers by task id
  * @param openedBy the keys of the services whose cases may open this one
  * @param legalBasis the provisions in the property {@code legalBasis} of the process itself
@@ -65,6 +66,7 @@ public record ProcessMetadata(
         Optional<String> jurisdiction,
         boolean mainShardOnly,
         List<String> inboxColumns,
+        List<String> reasonFields,
         MessageDeclarations messaging,
         Map<String, TemplateTask> templates,
         Set<String> openedBy,
@@ -91,6 +93,9 @@ public record ProcessMetadata(
 
     /** Extension property of the process, see {@link #inboxColumns}. */
     static final String INBOX_COLUMNS = "inboxColumns";
+
+    /** Extension property of the process, see {@link #reasonFields}. */
+    static final String REASON_FIELDS = "reasonFields";
 
     /** Extension property of the process. Applies only without a start form, since such a case has no applicant. */
     static final String EX_OFFICIO = "exOfficio";
@@ -190,11 +195,8 @@ public record ProcessMetadata(
                 retention,
                 BpmnDom.property(process, JURISDICTION),
                 BpmnDom.property(process, SHARD).isPresent(),
-                BpmnDom.property(process, INBOX_COLUMNS).stream()
-                        .flatMap(keys -> Arrays.stream(keys.split("[,\\s]+")))
-                        .filter(key -> !key.isEmpty())
-                        .distinct()
-                        .toList(),
+                parseKeys(BpmnDom.property(process, INBOX_COLUMNS).orElse("")),
+                parseKeys(BpmnDom.property(process, REASON_FIELDS).orElse("reason, ground")),
                 MessageDeclarations.of(file, process),
                 templates,
                 PublicFacts.parseNames(BpmnDom.property(process, OPENED_BY).orElse("")),
@@ -204,6 +206,13 @@ public record ProcessMetadata(
                         .filter(provision -> !provision.isEmpty())
                         .toList(),
                 start.isEmpty() && declaresExOfficio(process));
+    }
+
+    private static List<String> parseKeys(String keys) {
+        return Arrays.stream(keys.split("[,\\s]+"))
+                .filter(key -> !key.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private static Set<String> findSeparatedSteps(Element process) {

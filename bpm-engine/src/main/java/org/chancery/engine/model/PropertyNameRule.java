@@ -24,6 +24,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
     private static final Set<String> OF_PROCESS = Set.of(
             PublicFacts.PROPERTY,
             ProcessMetadata.INBOX_COLUMNS,
+            ProcessMetadata.REASON_FIELDS,
             ProcessMetadata.JURISDICTION,
             ProcessMetadata.SHARD,
             ProcessMetadata.RETENTION_DAYS,
