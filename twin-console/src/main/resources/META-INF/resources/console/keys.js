@@ -9,12 +9,12 @@
     'Ctrl+Alt+P': 'papers',
     'Ctrl+Shift+F': 'filters',
   };
-  const PRESSED = ['next', 'claim'];
+  const PRESSED = ['next', 'claim', 'papers'];
   /** The fallback page for the search and next-task shortcuts. */
   const ELSEWHERE = { search: ['inbox', 'cases'], next: ['inbox'] };
   const FIELDS = 'input, select, textarea';
-  const TYPED = ['search', 'form', 'papers'];
-  /** A task's form starts with the read-only application. */
+  const TYPED = ['search', 'form'];
+  /** A form may have read-only fields. */
   const EDITABLE = `:is(${FIELDS}):not([readonly], .fjs-readonly *)`;
   const CONTROLS = `a[href], button, summary, ${FIELDS}, [tabindex='0']`;
   const PATIENCE_MILLIS = 10_000;
@@ -26,7 +26,8 @@
   function marked(name) {
     const all = [...document.querySelectorAll(`[data-key='${name}']`)];
     if (!all.some(usable) && !PRESSED.includes(name)) all[0]?.closest('details')?.setAttribute('open', '');
-    return all.find(usable);
+    // An open task may hide the list.
+    return all.find(usable) ?? (name === 'list' ? marked('back') : undefined);
   }
 
   function act(name, element) {

@@ -109,7 +109,7 @@ class BacktestIT {
 
     private void rerun(ConsoleFixture console, String number) {
         Page page = console.openAs("founder");
-        page.navigate("case/" + number);
+        page.navigate("case/" + number + "?tab=history");
         Locator quota = page.locator(".rerun").last();
         quota.locator("button").click();
         assertThat(quota.locator("[data-finding=SAME]")).containsText("小规模纳税人，低风险");

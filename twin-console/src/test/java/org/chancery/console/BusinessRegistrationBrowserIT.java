@@ -183,7 +183,7 @@ class BusinessRegistrationBrowserIT {
     private void verifyReceiptAndDetectTampering() throws Exception {
         Page founder = console.openAs("founder");
         console.awaitCheckpoint();
-        founder.navigate("case/" + number);
+        founder.navigate("case/" + number + "?tab=history");
         Download download = founder.waitForDownload(
                 () -> founder.locator(".trail-foot a[download]").last().click());
         receipt = data.resolve(download.suggestedFilename());
@@ -214,11 +214,12 @@ class BusinessRegistrationBrowserIT {
 
     private void checkSupersededReceiptAndOfflineProof() throws Exception {
         Page founder = console.openAs("founder");
-        founder.navigate("case/" + number);
+        founder.navigate("case/" + number + "?tab=history");
         Download first = founder.waitForDownload(
                 () -> founder.locator(".trail-foot a[download]").first().click());
         Path submissionReceipt = data.resolve(first.suggestedFilename());
         first.saveAs(submissionReceipt);
+        ConsoleFixture.openTab(founder, "proof");
         Download whole = founder.waitForDownload(
                 () -> founder.locator(".case-proof a:not([href$=certificate])").click());
         Path page = data.resolve(whole.suggestedFilename());

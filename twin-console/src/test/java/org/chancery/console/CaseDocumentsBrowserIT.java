@@ -64,7 +64,7 @@ class CaseDocumentsBrowserIT {
     void collapsedSubprocessOpensByMouseAndKeyboard() {
         String number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
         Page page = console.openAs("registrar", "en", ColorScheme.LIGHT, 1440, 900);
-        page.navigate("case/" + number);
+        page.navigate("case/" + number + "?tab=diagram");
         Locator open = page.getByTitle("Open “Check identities and particulars”");
         Locator inside = page.locator(".is-passed[data-element-id=checkName]");
         Locator back = page.locator(".bjs-breadcrumbs a");
@@ -100,6 +100,7 @@ class CaseDocumentsBrowserIT {
         Page first = console.openAs("registrar", "zh-CN", ColorScheme.LIGHT, 1440, 900);
         first.navigate(address);
         BrowserRetry.until(first, () -> first.locator("[data-key=claim]").press("Enter"), first.locator(".form-panel"));
+        ConsoleFixture.openTab(first, "diagram");
         assertThat(first.locator(".task-beside chancery-diagram .is-token[data-element-id=register]"))
                 .isVisible();
         assertThat(first.locator(".task-model")).containsText("登记审核 · 模型 est 第 1 版");
@@ -111,6 +112,7 @@ class CaseDocumentsBrowserIT {
         assertThat(first.locator(".error-summary")).isFocused();
         assertThat(first).hasTitle(Pattern.compile("^错误："));
 
+        ConsoleFixture.openTab(first, "documents");
         byte[] script = "<script>".getBytes(StandardCharsets.US_ASCII);
         BrowserRetry.until(
                 first,
@@ -126,6 +128,7 @@ class CaseDocumentsBrowserIT {
         String link = first.locator(".task-beside .documents .papers a").getAttribute("href");
         Assertions.assertThat(first.request().get(link).body()).isEqualTo(LEASE);
 
+        ConsoleFixture.openTab(first, "comments");
         first.locator("#internal-status").press("ArrowDown");
         BrowserRetry.until(
                 first,

@@ -200,6 +200,12 @@ public final class ConsoleFixture implements AutoCloseable {
         return page;
     }
 
+    /** Selects a tab of the case page or task page, and waits for its panel. */
+    public static void openTab(Page page, String name) {
+        page.locator("#tab-" + name).click();
+        page.locator("#panel-" + name).waitFor();
+    }
+
     /** Signs in through the form. */
     public static Page signIn(Page page, String name) {
         page.navigate("login");

@@ -154,8 +154,8 @@ class MaliciousLeaderIT {
     private Page openCase(String person, String language, String number) {
         screens = new ScreenChecker(SCREENSHOTS);
         Page page = console.openAs(person, language, ColorScheme.LIGHT, 1280, 800);
-        page.navigate("case/" + number);
-        page.locator(".djs-element").first().waitFor();
+        page.navigate("case/" + number + "?tab=proof");
+        page.locator("[data-seal]").first().waitFor();
         return page;
     }
 

@@ -35,6 +35,7 @@ public final class ScreenChecker {
     private static final List<String> UNTRANSLATED_TEXTS = List.of(
             RegistrationCaseFixture.COMPANY,
             "示范路88号",
+            "示范路999号",
             "古渡区 / Old Ferry",
             "李云杉",
             "王经办",

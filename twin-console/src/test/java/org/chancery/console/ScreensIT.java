@@ -176,7 +176,7 @@ class ScreensIT {
     @ValueSource(strings = {"zh-CN", "en"})
     void receiptThatIsNotWitnessedYetCanBeDownloadedLater(String language) throws Exception {
         Page page = openPage("founder", language);
-        page.navigate("case/" + openCase.number());
+        page.navigate("case/" + openCase.number() + "?tab=history");
         Locator link = page.locator("a[href^='receipts/" + openCase.number() + "/']:visible")
                 .first();
         link.waitFor();
@@ -203,9 +203,9 @@ class ScreensIT {
         Page page = openPage("founder", language);
         page.navigate("case/" + openCase.number());
         Locator then = page.locator(".trail-foot a[href*='at=']");
-        then.last().waitFor();
         String now = page.locator(".standing").textContent();
         assertThat(page.locator(".own-erasure")).isVisible();
+        ConsoleFixture.openTab(page, "history");
         then.first().click();
         Locator banner = page.locator(".case-past .notice");
         assertThat(banner).isVisible();
@@ -216,10 +216,11 @@ class ScreensIT {
         assertThat(page.locator(".trail li[aria-current]")).hasCount(1);
         page.reload(); // the URL holds the point in time
         assertThat(banner).isVisible();
+        String at = page.url().replaceAll(".*at=", "");
+        ConsoleFixture.openTab(page, "diagram");
         page.locator(".djs-element").first().waitFor();
         screens.check(page, "case-then", language);
 
-        String at = page.url().replaceAll(".*at=", "");
         assertThat(fetchCase(page, "?at=" + at).text())
                 .contains("\"status\":\"OPEN\"")
                 .isNotEqualTo(fetchCase(page, "").text());
@@ -265,10 +266,10 @@ class ScreensIT {
         page.locator(".empty").waitFor();
         screens.check(page, "cases-none", language);
         page.navigate("case/" + openCase.number());
-        page.locator(".djs-element").first().waitFor();
+        page.locator(".step-tracker").first().waitFor();
         screens.check(page, "case", language);
         page.navigate("case/" + refused.number());
-        page.locator(".djs-element").first().waitFor();
+        page.locator(".step-tracker").first().waitFor();
         screens.check(page, "case-refused", language);
         page.navigate("inbox");
         page.locator(".empty").waitFor();
@@ -294,7 +295,7 @@ class ScreensIT {
         screens.check(page, "task-wrong", language);
         BrowserRetry.until(page, page.locator(".holding .plain")::click, page.locator(".holding .primary"));
         page.navigate("case/" + openCase.number());
-        page.locator(".djs-element").first().waitFor();
+        page.locator(".step-tracker").first().waitFor();
         screens.check(page, "case-clerk", language);
         assertNoPageProblems();
     }
@@ -416,7 +417,7 @@ class ScreensIT {
         Download download = page.waitForDownload(certificate::click);
         assertThat(Files.readString(download.path())).contains("\"type\":\"erased\"", "CONSENT_WITHDRAWN");
         page.navigate("case/" + refused.number());
-        page.locator(".djs-element").first().waitFor();
+        page.locator(".step-tracker").first().waitFor();
         screens.check(page, "case-erased", language);
         assertNoPageProblems();
     }

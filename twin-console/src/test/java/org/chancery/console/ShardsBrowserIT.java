@@ -94,7 +94,7 @@ class ShardsBrowserIT {
         RegistrationCaseFixture.deployShardable(console);
         number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
         assertThat(number).endsWith("-EAST");
-        admin.navigate("case/" + number);
+        admin.navigate("case/" + number + "?tab=history");
         assertThat(admin.locator(".tokens li")).hasCount(2);
 
         Page registrar = console.openAs("registrar");

@@ -3,11 +3,14 @@ package org.chancery.console.cases;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
+import java.util.Optional;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ShardRegistry;
 
@@ -16,11 +19,22 @@ class CaseHeader extends Div {
 
     private final transient ShardRegistry shards;
     private final transient DateTimeFormats time;
+    private final NativeButton proof = Widgets.styled(new NativeButton(), "link", "proof-badge");
 
-    CaseHeader(ShardRegistry shards, DateTimeFormats time) {
+    CaseHeader(ShardRegistry shards, DateTimeFormats time, Runnable openProof) {
         this.shards = shards;
         this.time = time;
         addClassName("case-head");
+        proof.addClickListener(click -> openProof.run());
+    }
+
+    /** @param state empty for a past state of the case, which has no proof of its own */
+    void showProof(Optional<CaseCertificationService.State> state) {
+        proof.setVisible(state.isPresent());
+        state.ifPresent(known -> {
+            proof.setText(getTranslation("proof." + known));
+            proof.getElement().setAttribute("data-proof", known.name()).setAttribute("data-icon", "shield");
+        });
     }
 
     void show(CaseService.Summary summary) {
@@ -37,11 +51,12 @@ class CaseHeader extends Div {
                                 .ifPresent(by -> dates.addItem(
                                         getTranslation("case.promised"), time.longDate(by, getLocale()))));
         summary.statutory()
+                .filter(by -> summary.ended().isEmpty())
                 .ifPresent(by -> dates.addItem(getTranslation("case.statutory"), time.longDate(by, getLocale())));
         if (shards.all().size() > 1) {
             ShardUrls address = new ShardUrls(shards.shardOf(summary.number()));
             dates.addItem(getTranslation("shard.title"), new Anchor(address.url("ledger"), address.shard()));
         }
-        add(caption, title, dates);
+        add(Widgets.box("case-caption", caption, proof), title, dates);
     }
 }

@@ -1,8 +1,6 @@
 package org.chancery.console.cases;
 
-import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
@@ -12,13 +10,14 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 
-/** Shows the model, current position and history of a task's case next to the task. Refreshes automatically. */
+/** Shows the model, current position and history of a task's case in two tabs. Refreshes automatically. */
 public class CaseProgressPanel extends Section {
 
     private final transient Engine engine;
@@ -29,7 +28,6 @@ public class CaseProgressPanel extends Section {
     private final CaseDiagram diagram;
     private final Paragraph model = Widgets.styled(new Paragraph(), "hint", "task-model");
     private final Div steps = Widgets.box("task-trail");
-    private final Section history = new Section();
     private transient Optional<List<CaseService.Step>> shown = Optional.empty();
 
     public CaseProgressPanel(
@@ -45,15 +43,15 @@ public class CaseProgressPanel extends Section {
         this.people = people;
         this.number = number;
         diagram = new CaseDiagram(engine, texts);
-        add(new H3(getTranslation("case.where")), diagram, model);
-        history.add(new H3(getTranslation("trail.title")), steps);
+        add(diagram, model);
         refresh();
         live.subscribe(this, this::refresh);
     }
 
-    /** Returns the history section, to be placed separately from the diagram. */
-    public Component history() {
-        return history;
+    public void addTo(TabPanel tabs) {
+        tabs.addTab("history", steps);
+        tabs.addTab("diagram", this);
+        tabs.onOpen("diagram", diagram::open);
     }
 
     private void refresh() {

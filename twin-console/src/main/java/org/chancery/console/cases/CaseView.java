@@ -8,10 +8,13 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.HasUrlParameter;
+import com.vaadin.flow.router.Location;
+import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.documents.DocumentPanelFactory;
@@ -19,11 +22,13 @@ import org.chancery.console.erasures.ApplicantErasurePanel;
 import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ConsoleModule;
+import org.chancery.console.shell.ConsoleModule.Placement;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.ReceiptLink;
+import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
@@ -36,7 +41,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserTaskService;
 
-/** Shows a case: its status, its data and each step with its ledger entry. */
+/** Shows a case: its outcome, what it needs from the user and its progress, with everything else in tabs. */
 @Route("case")
 @PermitAll
 public class CaseView extends AbstractConsoleView implements HasUrlParameter<String> {
@@ -67,10 +72,15 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     private final CaseStatusPanel status;
     private final CaseFieldsPanel fields;
     private final transient DocumentPanelFactory documentPanels;
-    private final Div documents = Widgets.box("case-papers");
+    private final CaseOutcomePanel outcome;
+    private final CaseActionPanel actions;
+    private final CaseStepTracker tracker;
+    private final Div proofPage = new Div();
+    private final Div proofs = new Div();
+    private final Div tabArea = Widgets.box("case-papers");
+    private TabPanel tabs;
     private final Section history = new Section();
     private final CertificationPanel certificationPanel;
-    private final Section certificationSection;
     private final transient ErrorMessages errors;
     private transient UnsentReasons unsentReasons = new UnsentReasons();
     private final ApplicantErasurePanel erasurePanel;
@@ -98,33 +108,34 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.time = time;
         this.people = people;
         this.errors = errors;
-        this.header = new CaseHeader(shards, time);
+        this.header = new CaseHeader(shards, time, () -> tabs.reveal("proof"));
         this.clock = slaPanels.create();
         this.diagram = new CaseDiagram(engine, texts);
         this.status = new CaseStatusPanel(texts);
         this.fields = new CaseFieldsPanel(texts);
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
-        this.certificationSection = new Section(certificationPanel);
         this.modulePanels =
                 modules.stream().flatMap(module -> module.casePanels().stream()).toList();
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");
-        Div where = Widgets.box("where", diagram, status);
-        Div below = Widgets.box("below", fields, history);
-        add(back, historyBanner, header, clock);
-        addModulePanels(false);
-        add(where);
-        addModulePanels(true);
-        add(certificationSection, documents, below, erasurePanel);
+        outcome = new CaseOutcomePanel(texts, modulePanels(Placement.OUTCOME));
+        actions = new CaseActionPanel(texts, time);
+        tracker = new CaseStepTracker(texts);
+        proofs.add(new Section(certificationPanel), proofPage, modulePanels(Placement.PROOF));
+        Section progress = Widgets.styled(new Section(new H2(t("case.where")), tracker, clock), "case-progress");
+        add(back, historyBanner, header, outcome, actions, modulePanels(Placement.ACTIONS), progress);
+        add(modulePanels(Placement.BODY), tabArea);
         live.subscribe(this, this::refresh);
     }
 
-    private void addModulePanels(boolean belowDiagram) {
+    private Div modulePanels(Placement placement) {
+        Div area = new Div();
         modulePanels.stream()
-                .filter(panel -> panel.isBelowDiagram() == belowDiagram)
-                .forEach(panel -> getElement().appendChild(panel.getElement()));
+                .filter(panel -> panel.placement() == placement)
+                .forEach(panel -> area.getElement().appendChild(panel.getElement()));
+        return area;
     }
 
     @Override
@@ -139,14 +150,38 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         announcedAt = NOW;
         historyBanner.removeAll();
         shown = null; // force a redraw, even if the URL is unchanged
-        documents.removeAll();
         refresh();
-        if (at == NOW) {
-            documents.add(documentPanels.create(number, H2::new));
-        } else {
+        createTabs(event.getLocation()
+                .getQueryParameters()
+                .getSingleParameter(TabPanel.PARAMETER)
+                .orElse(""));
+        if (at != NOW) {
             // the link that leads here is far down the page
             historyBanner.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
         }
+    }
+
+    private void createTabs(String selected) {
+        tabs = new TabPanel(this::updateUrl);
+        tabs.addTab("details", fields, erasurePanel);
+        if (at == NOW) {
+            documentPanels.addTabs(tabs, number);
+        }
+        tabs.addTab("history", history);
+        tabs.addTab("diagram", Widgets.box("where", diagram, status));
+        tabs.onOpen("diagram", diagram::open);
+        tabs.addTab("proof", proofs);
+        tabs.setAvailable("proof", at == NOW);
+        tabs.select(selected);
+        tabArea.removeAll();
+        tabArea.add(tabs);
+    }
+
+    private void updateUrl(String tab) {
+        QueryParameters query = QueryParameters.of(TabPanel.PARAMETER, tab);
+        Location location = new Location(
+                "case/" + number, at == NOW ? query : query.merging(CaseHistoryList.AT_PARAMETER, String.valueOf(at)));
+        getUI().ifPresent(ui -> ui.getPage().getHistory().replaceState(null, location));
     }
 
     private static long parseLeaf(String caseNumber, String text) {
@@ -194,13 +229,17 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         diagram.show(view);
         BpmnElementClassifier elements =
                 BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
-        status.show(view, elements, now.userTasks(), now.at() == NOW);
+        outcome.show(view);
+        actions.show(view, now.userTasks(), now.at() == NOW);
+        tracker.show(view, elements);
+        status.show(view, elements, now.at() == NOW);
+        proofPage.removeAll();
+        proofPage.add(proofPageLink());
         fields.show(view);
         showCertification(view, now.certification());
         history.removeAll();
         history.add(
                 new H2(t("trail.title")),
-                proofPageLink(),
                 new CaseHistoryList(
                         number, now.at(), view.definitionId(), elements, now.steps(), texts, time, people, engine));
     }
@@ -210,7 +249,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
      * not redrawn, because screen readers would announce it again.
      */
     private void updateHistoryBanner(ViewState now) {
-        certificationSection.setVisible(now.at() == NOW);
+        header.showProof(Optional.of(now.certification().state()).filter(state -> now.at() == NOW));
         erasurePanel.show(number);
         erasurePanel.setVisible(erasurePanel.isVisible() && now.at() == NOW);
         if (announcedAt == now.at()) {

@@ -74,6 +74,11 @@ public record FieldValueFormatter(Map<String, String> texts, Function<String, St
         return AMOUNT.matcher(value).matches() ? groupDigits(value) : value;
     }
 
+    /** Formats the value of a number field. Four digits are left alone, because they may be a year. */
+    static String formatNumber(String value) {
+        return value.matches("-?\\d{5,40}(\\.\\d+)?") ? groupDigits(value) : value;
+    }
+
     /** Inserts thousands separators, which are the same in both console languages. */
     private static String groupDigits(String amount) {
         int point = amount.indexOf('.');

@@ -1,16 +1,14 @@
 package org.chancery.console.documents;
 
-import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Section;
-import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentService.DocumentSet;
 import org.chancery.engine.EngineException;
 
-/** Shows a case's documents and comments. Only changed lists are redrawn, which preserves the user's input. */
+/** Shows a case's documents and comments in two tabs. Only changed lists are redrawn, which preserves input. */
 class CaseDocumentsPanel extends Div {
 
     private final transient DocumentPanelFactory context;
@@ -18,10 +16,11 @@ class CaseDocumentsPanel extends Div {
     private final CaseDocumentList documents;
     private final InternalStatusForm status;
     private final CaseCommentList comments;
-    private final Section internal;
+    private final TabPanel tabs;
     private final Div errorArea = new Div();
 
-    CaseDocumentsPanel(DocumentPanelFactory context, String number, Function<String, Component> heading) {
+    CaseDocumentsPanel(DocumentPanelFactory context, String number, TabPanel tabs) {
+        this.tabs = tabs;
         this.context = context;
         this.number = number;
         addClassName("folder");
@@ -29,12 +28,11 @@ class CaseDocumentsPanel extends Div {
         status = new InternalStatusForm(context, number);
         comments = new CaseCommentList(context, number, this::refresh);
         Paragraph hint = Widgets.hint(getTranslation("papers.internal.hint"));
-        Section documentSection = new Section(heading.apply(getTranslation("papers.documents")), errorArea, documents);
-        internal = new Section(heading.apply(getTranslation("papers.internal")), hint, status, comments);
-        internal.addClassName("internal");
-        internal.setVisible(false);
         errorArea.getElement().setAttribute("role", "status");
-        add(documentSection, internal);
+        add(errorArea, documents);
+        tabs.addTab("documents", this).getElement().setAttribute("data-key", "papers");
+        tabs.addTab("comments", Widgets.styled(new Div(hint, status, comments), "folder", "internal"));
+        tabs.setAvailable("comments", false);
         refresh();
         context.live.subscribe(this, this::refresh);
     }
@@ -53,8 +51,10 @@ class CaseDocumentsPanel extends Div {
 
     private void show(DocumentSet documentSet) {
         documents.show(documentSet.documents(), documentSet.canAttach(), documentSet.parties());
-        internal.setVisible(documentSet.internal().isPresent());
+        tabs.setCount("documents", documentSet.documents().size());
+        tabs.setAvailable("comments", documentSet.internal().isPresent());
         documentSet.internal().ifPresent(internalPart -> {
+            tabs.setCount("comments", internalPart.comments().size());
             status.show(internalPart.status());
             status.setVisible(documentSet.canAttach());
             comments.show(internalPart.comments(), documentSet.parties());

@@ -1,15 +1,14 @@
 package org.chancery.console.documents;
 
-import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Span;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.function.Function;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentService;
@@ -43,13 +42,9 @@ public final class DocumentPanelFactory {
         this.live = live;
     }
 
-    /**
-     * Creates a self-refreshing panel with a case's documents and, for its staff, the internal status and comments.
-     *
-     * @param heading creates a heading of the appropriate level
-     */
-    public Component create(String caseNumber, Function<String, Component> heading) {
-        return new CaseDocumentsPanel(this, caseNumber, heading);
+    /** Adds self-refreshing tabs with a case's documents and, for its staff, the internal status and comments. */
+    public void addTabs(TabPanel tabs, String caseNumber) {
+        new CaseDocumentsPanel(this, caseNumber, tabs);
     }
 
     DocumentService documentService() {

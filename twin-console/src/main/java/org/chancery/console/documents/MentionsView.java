@@ -60,7 +60,8 @@ public class MentionsView extends AbstractConsoleView {
     private ListItem item(Mention mention) {
         String number = mention.caseNumber();
         ListItem item = new CaseCommentItem(context, mention.comment());
-        item.addComponentAsFirst(new Anchor("case/" + number, (mention.title() + " " + number).strip()));
+        item.addComponentAsFirst(
+                new Anchor("case/" + number + "?tab=comments", (mention.title() + " " + number).strip()));
         if (!mention.isRead()) {
             NativeButton read = new NativeButton(t("papers.mention.read"), click -> {
                 feedback.runAndFocus(

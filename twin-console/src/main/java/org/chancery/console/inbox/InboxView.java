@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Location;
+import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
@@ -26,6 +27,7 @@ import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
@@ -58,6 +60,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     private final RouterLink back;
     private transient InboxLocation location = InboxLocation.DEFAULT;
     private transient FilterOptions choices;
+    private String tab = "";
 
     public InboxView(
             Engine engine,
@@ -82,8 +85,9 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         cases = new CaseSearchResults(inboxService, formatter);
         back = location.link(t("inbox.back"));
         back.addClassName("back");
+        back.getElement().setAttribute("data-key", "back");
         Div left = Widgets.styled(new Div(toolbar, list, cases), "inbox-list", "dense");
-        Div right = Widgets.box("inbox-detail", back, detail);
+        Div right = Widgets.box("inbox-detail", detail);
         Div both = Widgets.box("master-detail", left, right);
         addClassNames("wide", "inbox");
         add(header(), new UnavailableShardsBanner(shards, live), feedback, both);
@@ -91,7 +95,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         live.subscribe(this, new ThrottledRefresh(live, this, this::refresh));
     }
 
-    private static boolean isStaff() {
+    static boolean isStaff() {
         return CurrentUser.actor().hasAnyRole(Role.CLERK, Role.SUPERVISOR);
     }
 
@@ -101,7 +105,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     }
 
     private Div header() {
-        Div header = Widgets.box("inbox-head", new H1(t(titleKey())));
+        Div header = Widgets.box("inbox-head", new H1(t(titleKey())), back);
         if (staff) {
             ActionButton next = new ActionButton(t("inbox.next"), () -> {
                 feedback.removeAll();
@@ -131,6 +135,10 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         InboxLocation requested = InboxLocation.of(event.getLocation().getQueryParameters());
+        tab = event.getLocation()
+                .getQueryParameters()
+                .getSingleParameter(TabPanel.PARAMETER)
+                .orElse("");
         boolean sameList = choices != null && requested.hasSameList(location);
         boolean keepsSelection =
                 location.isSelectionTooLarge() && requested.filter().equals(location.filter());
@@ -151,11 +159,13 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
 
     /** Replaces the URL in place, so that each selection change does not add a history entry. */
     private void replaceLocation(InboxLocation newLocation) {
+        tab = newLocation.task().equals(location.task()) ? tab : "";
         location = newLocation;
         list.updateLocation(location);
         back.setQueryParameters(location.withTask("").toQueryParameters());
-        getUI().ifPresent(ui ->
-                ui.getPage().getHistory().replaceState(null, new Location("inbox", location.toQueryParameters())));
+        QueryParameters query = location.toQueryParameters();
+        Location url = new Location("inbox", tab.isEmpty() ? query : query.merging(TabPanel.PARAMETER, tab));
+        getUI().ifPresent(ui -> ui.getPage().getHistory().replaceState(null, url));
     }
 
     private void reload() {
@@ -181,7 +191,7 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         detail.removeAll();
         getElement().getClassList().set("has-task", !location.task().isEmpty());
         if (!location.task().isEmpty()) {
-            detail.add(panels.create(location.task(), new TaskPanelListener()));
+            detail.add(panels.create(location.task(), tab, new TaskPanelListener()));
         }
     }
 
@@ -224,6 +234,12 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         public void onChanged() {
             refresh();
             showTask();
+        }
+
+        @Override
+        public void onTabSelected(String selected) {
+            tab = selected;
+            replaceLocation(location);
         }
 
         @Override

@@ -10,21 +10,26 @@ import com.vaadin.flow.router.RouterLink;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseView;
+import org.chancery.console.cases.TaskSummaryPanel;
 import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
 import org.chancery.console.form.TaskDraftControl;
+import org.chancery.console.form.TaskForm;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.OrganisationService;
 import org.chancery.engine.UserTaskService;
 
-/** Shows one task with its subject, assignee and form. Only the assignee can fill in the form. */
+/** Shows one task: its case in tabs, beside a panel with the editable fields. Only the assignee can fill them in. */
 class TaskPanel extends Div {
 
     /** Notified when the task changes or is finished. */
     interface Listener {
         void onChanged();
+
+        void onTabSelected(String tab);
 
         void onFinished(MessageBanner banner);
     }
@@ -32,40 +37,45 @@ class TaskPanel extends Div {
     private final transient TaskPanelFactory context;
     private final transient Listener listener;
     private final Div feedback = new Div();
+    private final boolean staff = InboxView.isStaff();
     private transient OrganisationService.TaskPermissions handling;
 
-    TaskPanel(TaskPanelFactory context, String taskId, Listener listener) {
+    TaskPanel(TaskPanelFactory context, String taskId, String tab, Listener listener) {
         this.context = context;
         this.listener = listener;
         addClassName("task-panel");
         try {
-            show(context.engine.tasks().open(CurrentUser.actor(), taskId));
+            show(context.engine.tasks().open(CurrentUser.actor(), taskId), tab);
         } catch (EngineException unavailable) {
             // Completed by another user, or not available to this one: there is nothing to do.
             add(context.errors.banner(unavailable, getLocale()));
         }
     }
 
-    private void show(UserTaskService.Detail detail) {
+    private void show(UserTaskService.Detail detail, String tab) {
         UserTaskService.Task task = detail.task();
         handling = context.engine.organisation().taskPermissions(CurrentUser.actor(), task.id());
         Component handover = context.organisationContext().handoverPanel(task.id(), handling, listener::onFinished);
-        Div work = new Div(feedback, assigneeBar(task), handover, form(detail));
-        Div sidebar = context.sidebar(task);
-        work.addClassName("task-work");
-        Div both = Widgets.box("task-columns", work, sidebar);
-        add(header(task), context.slaPanels.create(task), sidebarLink(sidebar), both);
-    }
-
-    /** Returns a jump link for layouts in which the case's documents are below a long form. */
-    private NativeButton sidebarLink(Div sidebar) {
-        sidebar.getElement().setAttribute("tabindex", "-1").setAttribute("data-key", "papers");
-        NativeButton link = new NativeButton(
-                getTranslation("papers.beside"),
-                click -> sidebar.getElement().executeJs("this.focus({preventScroll: true}); this.scrollIntoView()"));
-        link.addClassNames("link", "to-papers");
-        link.setVisible(sidebar.getComponentCount() > 0);
-        return link;
+        TaskForm form =
+                TaskForm.of(detail.form(), detail.values(), context.texts.get(task.definitionId(), getLocale()));
+        Component inputs = form(new UserTaskService.Detail(task, form.inputSchema(), form.values()));
+        Div work = Widgets.box("task-work", feedback, assigneeBar(task), handover, inputs);
+        Div summary = new TaskSummaryPanel(context.engine, context.texts, detail, form);
+        Div about = Widgets.box("task-beside", header(task), context.slaPanels.create(task));
+        TabPanel tabs = new TabPanel(listener::onTabSelected);
+        if (staff) {
+            tabs.addTab("summary", summary);
+            about.add(tabs);
+            add(Widgets.styled(new Div(about, work), "task-columns", "dense"));
+        } else { // applicants read what is wrong, then correct it in a form that may be long
+            about.add(summary);
+            add(Widgets.box("task-single", about, work, tabs));
+        }
+        if (!task.caseNumber().isEmpty()) {
+            summary.add(context.modulePanels(task.caseNumber()));
+            context.addCaseTabs(tabs, task.caseNumber());
+        }
+        tabs.select(tab);
     }
 
     /** Shows the task's name and subject. */
@@ -81,6 +91,7 @@ class TaskPanel extends Div {
         return context.texts.elementName(task.definitionId(), task.element(), task.name(), getLocale());
     }
 
+    /** @param detail the task with only its editable fields */
     private Component form(UserTaskService.Detail detail) {
         UserTaskService.Task task = detail.task();
         Map<String, String> texts = context.texts.get(task.definitionId(), getLocale());
@@ -95,7 +106,7 @@ class TaskPanel extends Div {
                 detail.form(),
                 draft.initialValues(),
                 texts,
-                getTranslation("inbox.task.complete"),
+                getTranslation(staff ? "inbox.task.complete" : "inbox.task.send"),
                 values -> complete(task, values));
         form.add(draft);
         form.getElement().setAttribute("data-key", "form");
@@ -106,6 +117,7 @@ class TaskPanel extends Div {
     private Div assigneeBar(UserTaskService.Task task) {
         Span assignee = Widgets.styled(new Span(context.assigneeLabel(task, getLocale())), "task-holder");
         Div bar = Widgets.box("holding", assignee);
+        bar.setVisible(staff || !handling.canComplete());
         if (task.assignee().isEmpty() && !handling.barred()) {
             NativeButton claim = button(
                     "inbox.task.claim", () -> context.engine.tasks().claim(CurrentUser.actor(), task.id()), "primary");
@@ -140,6 +152,8 @@ class TaskPanel extends Div {
         context.engine.tasks().complete(CurrentUser.actor(), task.id(), values);
         RouterLink follow = new RouterLink(getTranslation("inbox.task.follow"), CaseView.class, task.caseNumber());
         listener.onFinished(MessageBanner.done(
-                getTranslation("inbox.task.done"), getTranslation("inbox.task.done.text", name(task)), follow));
+                getTranslation("inbox.task.done"),
+                getTranslation(staff ? "inbox.task.done.text" : "inbox.task.sent.text", name(task)),
+                follow));
     }
 }

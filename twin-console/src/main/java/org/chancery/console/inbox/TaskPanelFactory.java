@@ -1,7 +1,6 @@
 package org.chancery.console.inbox;
 
-import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.Component;
 import java.util.List;
 import java.util.Locale;
 import org.chancery.console.account.CurrentUser;
@@ -14,8 +13,8 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.shell.Widgets;
 import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.Engine;
 import org.chancery.engine.UserTaskService;
@@ -57,23 +56,24 @@ public final class TaskPanelFactory {
         this.live = live;
     }
 
-    TaskPanel create(String taskId, TaskPanel.Listener listener) {
-        return new TaskPanel(this, taskId, listener);
+    TaskPanel create(String taskId, String tab, TaskPanel.Listener listener) {
+        return new TaskPanel(this, taskId, tab, listener);
     }
 
     OrganisationViewContext organisationContext() {
         return new OrganisationViewContext(engine.organisation(), errors, people, messages);
     }
 
-    /** Creates the sidebar of a task form: the case's diagram, documents, comments and history. */
-    Div sidebar(UserTaskService.Task task) {
-        Div sidebar = Widgets.box("task-beside");
-        if (!task.caseNumber().isEmpty()) {
-            CaseProgressPanel progress = new CaseProgressPanel(engine, texts, time, people, live, task.caseNumber());
-            modules.forEach(module -> sidebar.add(module.taskPanels(task.caseNumber())));
-            sidebar.add(progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
-        }
-        return sidebar;
+    /** Adds the tabs of a task's case: documents, comments, history and diagram. */
+    void addCaseTabs(TabPanel tabs, String caseNumber) {
+        documentPanels.addTabs(tabs, caseNumber);
+        new CaseProgressPanel(engine, texts, time, people, live, caseNumber).addTo(tabs);
+    }
+
+    List<Component> modulePanels(String caseNumber) {
+        return modules.stream()
+                .flatMap(module -> module.taskPanels(caseNumber).stream())
+                .toList();
     }
 
     /** Describes the task's assignee. */

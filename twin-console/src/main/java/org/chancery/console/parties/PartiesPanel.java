@@ -45,6 +45,11 @@ class PartiesPanel extends Section implements ConsoleModule.CasePanel {
         add(new H2(getTranslation("parties.title")), feedback, body);
     }
 
+    @Override
+    public ConsoleModule.Placement placement() {
+        return ConsoleModule.Placement.ACTIONS;
+    }
+
     /** Redraws only after a change, so that a selected link stays selected. */
     @Override
     public void show(CaseService.Summary summary, boolean current) {

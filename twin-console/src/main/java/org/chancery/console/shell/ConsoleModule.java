@@ -44,7 +44,7 @@ public interface ConsoleModule {
         return List.of();
     }
 
-    /** Creates the panels that are shown beside a task of this case. */
+    /** Creates the panels that are shown below the summary of a task of this case. */
     default List<Component> taskPanels(String caseNumber) {
         return List.of();
     }
@@ -59,9 +59,20 @@ public interface ConsoleModule {
          */
         void show(CaseService.Summary summary, boolean current);
 
-        /** Returns whether the panel follows the diagram instead of preceding it. */
-        default boolean isBelowDiagram() {
-            return false;
+        default Placement placement() {
+            return Placement.BODY;
         }
+    }
+
+    /** The places for a {@link CasePanel}, from top to bottom. */
+    enum Placement {
+        /** What the case has produced, with its outcome. */
+        OUTCOME,
+        /** What the user needs to do, above the progress. */
+        ACTIONS,
+        /** Below the progress. */
+        BODY,
+        /** In the tab with the proofs. */
+        PROOF
     }
 }

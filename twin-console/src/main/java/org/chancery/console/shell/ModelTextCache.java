@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.DecisionModel;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ServiceOutline;
 
 /** Caches the texts of deployed models by language. Deployed versions are immutable, so each is read once. */
 public final class ModelTextCache {
@@ -17,6 +18,7 @@ public final class ModelTextCache {
 
     private final Map<String, List<DecisionModel>> decisions = new ConcurrentHashMap<>();
     private final Map<String, BpmnElementNames> diagrams = new ConcurrentHashMap<>();
+    private final Map<String, ServiceOutline> outlines = new ConcurrentHashMap<>();
 
     public ModelTextCache(Engine engine) {
         this.engine = engine;
@@ -26,6 +28,10 @@ public final class ModelTextCache {
         String tag = languageTag(locale);
         return cache.computeIfAbsent(
                 tag + ' ' + definitionId, key -> engine.models().texts(definitionId, tag));
+    }
+
+    public ServiceOutline outline(String definitionId) {
+        return outlines.computeIfAbsent(definitionId, engine.models()::outline);
     }
 
     /** Returns the element's localised name, or otherwise the given diagram name, or its id. */

@@ -33,6 +33,12 @@ class FieldValueFormatterTest {
     }
 
     @Test
+    void numberFieldsAreGroupedUnlessTheyMayBeAYear() {
+        assertThat(FieldValueFormatter.formatNumber("100000.5")).isEqualTo("100,000.5");
+        assertThat(FieldValueFormatter.formatNumber("2026")).isEqualTo("2026");
+    }
+
+    @Test
     void entriesOfAListAreLinesOfTheirFields() {
         Div shown = values.render("shareholders", "[{\"shareholderName\":\"李云杉\"},{\"shareholderName\":\"王\"}]");
         assertThat(shown.getElement().getChildCount()).isEqualTo(2);

@@ -100,6 +100,7 @@ class RatingScreensIT {
         hotline.locator(".rated-case summary").click();
         assertThat(hotline.locator(".rated-case")).containsText("示范路");
         assertThat(hotline.locator(".rated-case")).not().containsText("650102199003074516");
+        ConsoleFixture.openTab(hotline, "diagram");
         hotline.locator("chancery-diagram [data-element-id=callBack]").waitFor();
         hotline.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screens", "follow-up.png")));
         hotline.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("联系核实"))

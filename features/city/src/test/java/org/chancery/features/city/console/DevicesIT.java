@@ -231,7 +231,7 @@ class DevicesIT {
 
         Page inspector = console.openAs("inspector", "en", ColorScheme.LIGHT, 1280, 800);
         inspector.navigate("inbox?task=" + tasks.inbox(deng, number).getFirst().id());
-        assertThat(inspector.locator("chancery-form")).containsText(Pattern.compile("Its latest count.*Stuck"));
+        assertThat(inspector.locator(".task-summary")).containsText(Pattern.compile("Its latest count.*Stuck"));
         inspector.navigate("case/" + number);
         assertThat(inspector.locator("body")).containsText(Pattern.compile("Its latest count[^A-Z]*Stuck"));
         return number;

@@ -29,7 +29,7 @@ class StatusExtractPanel extends Section implements ConsoleModule.CasePanel {
     }
 
     @Override
-    public boolean isBelowDiagram() {
-        return true;
+    public ConsoleModule.Placement placement() {
+        return ConsoleModule.Placement.PROOF;
     }
 }

@@ -354,7 +354,7 @@ class RegisterConsoleIT {
 
         Page applicant = console.openAs("founder");
         applicant.navigate(
-                "case/" + RegistrationCaseFixture.createRefused(console).number());
+                "case/" + RegistrationCaseFixture.createRefused(console).number() + "?tab=proof");
         assertThat(download(applicant, "下载状态摘录")).contains("#status");
         screens.screenshot(applicant, "case-zh-CN");
     }

@@ -44,11 +44,6 @@ public class CaseEvidencePanel extends Section implements ConsoleModule.CasePane
     }
 
     @Override
-    public boolean isBelowDiagram() {
-        return true;
-    }
-
-    @Override
     public void show(CaseService.Summary summary, boolean current) {
         show(summary.number());
     }

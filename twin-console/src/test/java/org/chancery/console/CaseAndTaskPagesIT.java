@@ -1,0 +1,207 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.chancery.engine.Engine;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what the case page and the task page show first, and their tabs. */
+@Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
+class CaseAndTaskPagesIT {
+
+    private static final String UNKNOWN_ADDRESS = "示范路999号";
+
+    private static ConsoleFixture console;
+    private static String refused;
+
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void open(@TempDir Path data) {
+        console = new ConsoleFixture(data);
+        refused = RegistrationCaseFixture.createRefused(console).number();
+    }
+
+    @AfterAll
+    static void close() {
+        console.close();
+    }
+
+    @AfterEach
+    void closePages() {
+        console.closePages();
+        Assertions.assertThat(screens.findings()).isEmpty();
+        Assertions.assertThat(console.browserErrors).isEmpty();
+    }
+
+    /** Asserts that each element is wholly visible without scrolling. */
+    private static void assertOnScreen(Page page, String... selectors) {
+        for (String selector : selectors) {
+            assertThat(page.locator(selector)).isInViewport(new IsInViewportOptions().setRatio(0.99));
+        }
+    }
+
+    private static String taskUrl(String person, String number) {
+        return "inbox?task="
+                + console.bean(Engine.class)
+                        .tasks()
+                        .inbox(RegistrationCaseFixture.actor(console, person), number)
+                        .getFirst()
+                        .id();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zh-CN,不予许可,审查,六十日,12345", "en,Refused,Refused after examination,60 days,for a person to review"})
+    void refusalAndItsReasonComeFirst(String language, String outcome, String reason, String appeal, String review) {
+        Page page = console.openAs("founder", language, ColorScheme.LIGHT, 1280, 800);
+        page.navigate("case/" + refused);
+
+        assertOnScreen(page, ".case-outcome h2", ".case-outcome .facts");
+        assertThat(page.locator(".case-outcome h2")).hasText(outcome);
+        assertThat(page.locator(".case-outcome .facts")).containsText(Pattern.compile(reason + ".*住所证明与申请不符"));
+        assertThat(page.locator(".case-outcome")).containsText(Pattern.compile(appeal + ".*" + review));
+        assertThat(page.locator(".step-tracker li")).hasCount(2);
+        page.setViewportSize(390, 844);
+        assertOnScreen(page, ".case-outcome h2", ".case-outcome .facts");
+        screens.check(page, "outcome-refused", language);
+    }
+
+    @Test
+    void trackerHasOneLinePerDepartmentAndDiagnosticsStayInTheirTabs() {
+        String number = RegistrationCaseFixture.createRejectedByBank(console).number();
+        Page page = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("case/" + number);
+
+        Locator lines = page.locator(".step-tracker li");
+        assertThat(lines).hasCount(8);
+        assertThat(lines.nth(1))
+                .hasText(Pattern.compile("Market Regulation.*Examine the registration: Grant\\s*Completed"));
+        assertThat(lines.last())
+                .hasText(Pattern.compile("Bank.*Reject, Identity not confirmed → Follow-up.*In progress"));
+        assertThat(page.locator(".case-outcome")).isHidden();
+        Assertions.assertThat(page.locator(".case-page").innerText()).doesNotContainIgnoringCase("witness", "ledger");
+        assertThat(page.locator("chancery-diagram")).hasCount(0);
+        screens.check(page, "tracker", "en");
+
+        page.locator(".proof-badge").click();
+        assertOnScreen(page, "[data-seal]");
+        screens.check(page, "tab-proof", "en");
+    }
+
+    @Test
+    void tabsWorkByKeyboardAndAreInTheUrl() {
+        Page page = console.openAs("founder");
+        page.navigate("case/" + refused + "?tab=comments"); // not for applicants
+        assertThat(page.getByRole(AriaRole.TAB)).hasCount(5);
+        assertThat(page.locator("#panel-details")).isVisible();
+        page.waitForFunction("() => performance.getEntriesByType('resource').some(({ name }) => /tabs.js/.test(name))");
+
+        page.locator("#tab-details").focus();
+        for (String step : List.of(
+                "ArrowLeft proof",
+                "Home details",
+                "End proof",
+                "ArrowRight details",
+                "ArrowRight documents",
+                "ArrowRight history")) {
+            String tab = step.split(" ")[1];
+            page.keyboard().press(step.split(" ")[0]);
+            assertThat(page.locator("[role=tab][aria-selected=true]:focus")).hasId("tab-" + tab);
+            assertThat(page.getByRole(AriaRole.TABPANEL)).hasId("panel-" + tab);
+        }
+        page.keyboard().press("Tab");
+        assertThat(page.locator("#panel-history")).isFocused();
+        assertThat(page).hasURL(Pattern.compile(refused + "\\?tab=history$"));
+        page.reload();
+        assertThat(page.locator(".trail")).isVisible();
+        screens.check(page, "tab-history", "zh-CN");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zh-CN,乌鲁木齐白杨软件有限公司,住所不在标准地址库内,原为：",
+        "en,乌鲁木齐沙枣软件有限公司,The registered office is not in the address library,Was:"
+    })
+    void correctionIsHighlightedBesideTheDecision(String language, String company, String problem, String was) {
+        Map<String, Object> application = new HashMap<>(RegistrationCaseFixture.application(company));
+        application.put("address", UNKNOWN_ADDRESS);
+        String number = RegistrationCaseFixture.submit(console, application);
+        Page applicant = console.openAs("founder", language, ColorScheme.LIGHT, 1280, 800);
+        applicant.navigate("case/" + number);
+        assertOnScreen(applicant, ".case-needed a");
+        screens.screenshot(applicant, "case-needed-" + language);
+        applicant.locator(".case-needed a").click();
+        assertThat(applicant.locator(".task-problems li")).hasText(new String[] {problem});
+        FormJsPage correction = new FormJsPage(applicant).text("address", "示范路88号");
+        screens.check(applicant, "task-correction", language);
+        correction.submitUntil(applicant.locator(".notice-done"));
+        applicant.context().close();
+
+        Page clerk = console.openAs("registrar", language, ColorScheme.LIGHT, 1280, 800);
+        clerk.navigate(taskUrl("registrar", number));
+        assertOnScreen(clerk, "[data-key=claim]");
+        BusinessRegistrationBrowserIT.claim(clerk);
+        new FormJsPage(clerk);
+
+        screens.screenshot(clerk, "task-first-screen-" + language);
+        assertOnScreen(clerk, ".task-summary", ".fjs-form-field-radio", ".form-panel > .primary");
+        assertThat(clerk.locator(".changed")).hasText("示范路88号" + was + UNKNOWN_ADDRESS);
+        assertThat(clerk.locator(".task-work .fjs-readonly")).hasCount(0);
+        assertThat(clerk.locator(".task-summary")).containsText("1,000,000.00");
+        ConsoleFixture.openTab(clerk, "history");
+        clerk.locator(".trail > ol > li").last().scrollIntoViewIfNeeded();
+        assertOnScreen(clerk, ".form-panel > .primary");
+        assertThat(clerk).hasURL(Pattern.compile("tab=history"));
+        ConsoleFixture.openTab(clerk, "summary");
+        screens.check(clerk, "task-decision", language);
+    }
+
+    @Test
+    void summaryAddsWhatTheFormLacksButOnlyWhatTheDepartmentMaySee() {
+        String number = RegistrationCaseFixture.submit(console, "乌鲁木齐胡杨软件有限公司");
+        RegistrationCaseFixture.complete(
+                console,
+                "registrar",
+                number,
+                Map.of("registrarDecision", "grant", "registrarNote", "kept in the office"));
+        Page page = console.openAs("tax", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(taskUrl("tax", number));
+        BusinessRegistrationBrowserIT.claim(page);
+        new FormJsPage(page);
+
+        Locator summary = page.locator(".task-summary");
+        assertThat(summary).containsText("Business scopeSoftware development, Retail of daily goods");
+        assertThat(summary.locator(".decision-output")).hasText("Outcome of the check: accept");
+        assertThat(summary).containsText("Decision on registrationGrant");
+        assertThat(summary).containsText("Name of the legal representative李云杉");
+        assertThat(summary.locator(".hint")).containsText("Identity number of the legal representative");
+        Assertions.assertThat(page.content()).doesNotContain("430102198809120125", "13800000000", "kept in the office");
+        assertThat(page.locator(".task-changes")).hasCount(0);
+        assertOnScreen(page, ".form-panel > .primary");
+        screens.screenshot(page, "task-long-form");
+        page.keyboard().press("Control+Alt+l");
+        assertThat(page.locator(".back")).isFocused();
+    }
+}
