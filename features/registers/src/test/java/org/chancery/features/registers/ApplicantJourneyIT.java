@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,36 @@ class ApplicantJourneyIT {
         page.locator("button.primary").click();
         page.locator(".screen a[href*='case/VISIT']").first().click();
         assertThat(page.locator(".screen")).containsText("Elm Road");
+        assertThat(console.browserErrors).isEmpty();
+    }
+
+    @Test
+    void grantedCaseShowsItsLicenceFirstAndMyDocumentsListsIt() {
+        String number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
+        RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
+        RegistrationCaseFixture.APPROVALS.forEach(
+                (clerk, values) -> RegistrationCaseFixture.complete(console, clerk, number, values));
+
+        for (var licence : Map.of("en", "Business licence", "zh-CN", "营业执照").entrySet()) {
+            Page page = console.openAs("founder", licence.getKey(), ColorScheme.LIGHT, 1280, 800);
+            page.navigate("case/" + number);
+            assertThat(page.locator(".case-outcome .issued-title")).hasText(licence.getValue());
+            assertThat(page.locator(".case-outcome .facts")).containsText("91650102");
+            assertThat(page.locator(".case-outcome")).isInViewport(new IsInViewportOptions().setRatio(0.99));
+            page.setViewportSize(390, 844);
+            assertThat(page.locator(".case-outcome")).isInViewport(new IsInViewportOptions().setRatio(0.99));
+            screens.check(page, "outcome-granted", licence.getKey());
+
+            page.locator(".navigation a[href=my-documents]").click();
+            assertThat(page).hasURL(console.address() + "my-documents");
+            Locator row = page.locator(".issued-list li:has(a[href='case/" + number + "'])");
+            assertThat(row).containsText(licence.getValue());
+            assertThat(page.waitForDownload(row.locator(".primary")::click).suggestedFilename())
+                    .isEqualTo("business-licence.pdf");
+            screens.check(page, "my-documents", licence.getKey());
+            page.context().close();
+        }
+        assertThat(screens.findings()).isEmpty();
         assertThat(console.browserErrors).isEmpty();
     }
 

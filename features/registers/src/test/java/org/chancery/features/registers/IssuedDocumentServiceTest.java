@@ -68,6 +68,20 @@ class IssuedDocumentServiceTest {
     }
 
     @Test
+    void applicantListsOnlyTheirOwnDocuments() {
+        node.file("create", "OWN", "size", 10, "name", "马示例");
+        Filed mine = node.file("certify", "OWN");
+        node.file("certify", "OWN");
+
+        assertThat(documents.listOwn(mine.applicant(), 0, 10)).singleElement().satisfies(own -> {
+            assertThat(own.caseNumber()).isEqualTo(mine.number());
+            assertThat(own.document().fields()).isEmpty();
+        });
+        assertThat(documents.listOwn(mine.applicant(), 1, 10)).isEmpty();
+        assertThat(documents.listOwn(REGISTRAR, 0, 10)).isEmpty();
+    }
+
+    @Test
     void staysValidUntilOneOfItsOwnFieldsChanges() {
         node.file("create", "B", "size", 10, "name", "马示例");
         String code = issue("B");

@@ -20,6 +20,10 @@ public interface IssuedDocumentService {
     @Permission(OBJECT)
     List<IssuedDocument> list(Actor actor, String caseNumber);
 
+    /** Returns the documents of the user's own applications without their fields, newest first, at most 100. */
+    @Permission(OBJECT)
+    List<OwnDocument> listOwn(Actor actor, int offset, int limit);
+
     /**
      * Returns a document with all its fields.
      *
@@ -57,6 +61,9 @@ public interface IssuedDocumentService {
             LocalDate issuedOn,
             Validity validity,
             List<Field> fields) {}
+
+    /** A document with the case that issued it. */
+    record OwnDocument(String caseNumber, String caseTitle, IssuedDocument document) {}
 
     /** @param value a case value; empty if its subject was erased. Fields that were never filled in are omitted. */
     record Field(String key, String label, Optional<Object> value) {}

@@ -4,11 +4,13 @@ import com.vaadin.flow.server.VaadinRequest;
 import com.vaadin.flow.server.VaadinServletRequest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.chancery.console.documentation.PdfTypesetter;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.NavigationItem;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.features.registers.IssuedDocumentService;
@@ -17,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** Adds issued documents to the case page, and renders them. */
+/** Adds issued documents to the case page and the menu, and renders them. */
 @Configuration(proxyBeanMethods = false)
 record IssuedDocumentsConsoleModule(
         Engine engine,
@@ -27,6 +29,16 @@ record IssuedDocumentsConsoleModule(
         PdfTypesetter typesetter,
         Environment settings)
         implements ConsoleModule {
+
+    @Override
+    public List<NavigationItem> navigationItems() {
+        return List.of(new NavigationItem(
+                "issued.mine",
+                MyDocumentsView.PATH,
+                NavigationItem.Group.WORK,
+                "download",
+                Set.of(Actor.Role.APPLICANT)));
+    }
 
     @Override
     public List<CasePanel> casePanels() {

@@ -28,6 +28,21 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
     }
 
     @Override
+    public List<OwnDocument> listOwn(Actor actor, int offset, int limit) {
+        return context.transactions()
+                .run(connection -> new IssuedDocumentRepository(connection)
+                        .findByApplicant(actor.personId(), Math.max(offset, 0), Math.clamp(limit, 0, 100)).stream()
+                                .map(stored -> new OwnDocument(
+                                        stored.caseNumber(),
+                                        new CaseRepository(connection)
+                                                .findByNumber(stored.caseNumber())
+                                                .orElseThrow()
+                                                .title(),
+                                        fill(connection, stored, List.of())))
+                                .toList());
+    }
+
+    @Override
     public IssuedDocument get(Actor actor, String code) {
         return context.transactions()
                 .run(connection -> new IssuedDocumentRepository(connection)

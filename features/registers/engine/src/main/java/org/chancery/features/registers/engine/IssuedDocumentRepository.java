@@ -52,6 +52,17 @@ record IssuedDocumentRepository(Connection connection) {
                 caseNumber);
     }
 
+    List<Stored> findByApplicant(String personId, int offset, int limit) {
+        return Jdbc.query(
+                connection,
+                "select d.* from CH_CASE c join CH_ISSUED_DOCUMENT d on d.CASE_ = c.NUMBER_ where c.APPLICANT_ = ?"
+                        + " order by d.ISSUED_ON_ desc, c.STARTED_AT_ desc, d.CODE_ limit ? offset ?",
+                IssuedDocumentRepository::read,
+                personId,
+                limit,
+                offset);
+    }
+
     private static Stored read(ResultSet row) throws SQLException {
         return new Stored(
                 row.getString("CODE_"),
