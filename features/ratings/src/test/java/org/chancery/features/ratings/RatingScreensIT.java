@@ -130,6 +130,7 @@ class RatingScreensIT {
                         .getFirst()
                         .id());
         assertThat(page.locator(".handover .notice")).containsText("A different person must do this step");
+        page.locator(".back").click();
         page.locator("#pick-all").check();
         page.locator("#bulk-claim").click();
         assertThat(page.locator(".bulk-sum")).hasText("Dry run of 1: 0 to change, 0 unchanged, 1 refused.");
