@@ -209,6 +209,7 @@ class ChanceryDiagram extends HTMLElement {
     const { inner } = canvas.viewbox();
     this.tall(inner.height * this.wholeScale() + 50);
     canvas.zoom('fit-viewport', 'auto');
+    if (this.offsetWidth > 0 && canvas.zoom() > this.wholeScale()) canvas.zoom(this.wholeScale(), 'auto'); // leaves a margin
   }
 
   /** Shows the open tasks at a readable zoom. */

@@ -137,9 +137,15 @@ export class ProcessFileEditor {
       if (elements.get(view.selected)) this.modeler.get('selection').select(elements.get(view.selected));
       return;
     }
+    this.fit(canvas, MIN_READABLE_ZOOM);
+  }
+
+  /** Shows the whole diagram beside the palette, or its start if that needs a zoom below the minimum. */
+  fit(canvas, minZoom = 0.05) {
+    canvas.resized(); // forgets the diagram's cached size
     const { inner, outer } = canvas.viewbox();
     const whole = Math.min(1, (outer.width - PALETTE - 20) / inner.width, (outer.height - 40) / inner.height);
-    const scale = Math.max(MIN_READABLE_ZOOM, whole);
+    const scale = Math.max(minZoom, whole);
     const corner = { x: inner.x - PALETTE / scale, y: inner.y - 20 / scale };
     if (outer.width > 0) canvas.viewbox({ ...corner, width: outer.width / scale, height: outer.height / scale });
   }

@@ -1,5 +1,6 @@
 import { isAny } from 'bpmn-js/lib/util/ModelUtil';
 import { properties, property, setProperty } from './extension.js';
+import insertion, { flowAfter } from './insertion.js';
 
 const MENU = 'chancery-steps';
 const TIMER = 'bpmn:TimerEventDefinition';
@@ -57,9 +58,14 @@ class TemplateMenu {
     eventBus.on(`${CHANGE}.postExecuted`, ({ context }) => this.applied(context));
   }
 
-  /** After the selected step, or else where the pointer puts it. */
   offerNew(button) {
-    this.open(button, this.entries(this.templates.getAll(), (template, event) => this.add(template, event)));
+    const gateway = {
+      label: this.t('own.gateway'),
+      description: this.t('own.gateway.hint'),
+      className: 'bpmn-icon-gateway-xor',
+      action: (event) => this.place(this.injector.get('elementFactory').createShape({ type: 'bpmn:ExclusiveGateway' }), event),
+    };
+    this.open(button, { gateway, ...this.entries(this.templates.getAll(), (template, event) => this.add(template, event)) });
   }
 
   toApply(element) {
@@ -94,9 +100,21 @@ class TemplateMenu {
     const eventDefinitionType = template.id === WAIT ? TIMER : undefined;
     const shape = get('elementFactory').createShape({ type: typeOf(template), eventDefinitionType });
     shape.businessObject.name = template.name;
+    const { names, otherWords, templates } = get('given');
+    if (names) shape.businessObject.otherName = otherWords[templates.find(({ id }) => id === template.id).name];
     this.wanted.set(shape, template);
-    const [source] = get('selection').get();
-    if (source && isAny(source, ['bpmn:FlowNode']) && !isAny(source, ['bpmn:EndEvent']) && !source.labelTarget) {
+    this.place(shape, event);
+  }
+
+  /** Puts a new shape into the selected flow or after the selected step, or else where the pointer drops it. */
+  place(shape, event) {
+    const get = (name) => this.injector.get(name);
+    const [selected] = get('selection').get();
+    const source = selected?.labelTarget ?? selected;
+    const flow = source && flowAfter(source);
+    if (flow) {
+      get('insertion').insert(shape, flow);
+    } else if (source && isAny(source, ['bpmn:FlowNode']) && !isAny(source, ['bpmn:EndEvent'])) {
       get('autoPlace').append(source, shape);
     } else {
       get('create').start(event instanceof MouseEvent ? event : get('mouse').getLastMoveEvent(), shape);
@@ -119,4 +137,4 @@ class TemplateMenu {
   }
 }
 
-export default { __init__: ['templateMenu'], templateMenu: ['type', TemplateMenu] };
+export default { __depends__: [insertion], __init__: ['templateMenu'], templateMenu: ['type', TemplateMenu] };

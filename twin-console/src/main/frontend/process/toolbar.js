@@ -6,7 +6,7 @@ export class Toolbar {
     this.board = board;
     const { modeler, given, t } = board;
     const act = (action, options) => () => modeler.get('editorActions').trigger(action, options);
-    const zoom = (factor) => () => this.canvas().zoom(factor ? this.canvas().zoom() * factor : 'fit-viewport', 'auto');
+    const zoom = (factor) => () => this.canvas().zoom(this.canvas().zoom() * factor, 'auto');
     const editing = [
       this.button('step', (event) => modeler.get('templateMenu').offerNew(event.currentTarget)),
       this.button('undo', act('undo'), '↶'),
@@ -28,7 +28,7 @@ export class Toolbar {
       this.button('find', () => setTimeout(act('find'))),
       this.button('smaller', zoom(0.8), '−'),
       this.button('larger', zoom(1.25), '+'),
-      this.button('whole', zoom(), '⤢'),
+      this.button('whole', () => board.fit(this.canvas()), '⤢'),
       this.simulate,
       make('details', { class: 'edit-menu' }, make('summary', {}, t('own.keys')), make('div', {}, make('ul', {}, ...keys))),
       properties,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.chancery.console.workbench.WorkbenchContext;
@@ -147,6 +149,60 @@ class ProcessEditorIT {
                         "\"${sendNotice}\"",
                         "name=\"pauseReasons\" value=\"HEARING=20\"",
                         "name=\"noticeEn\" value=\"Bring your dog by {promisedDue}.\"");
+    }
+
+    @Test
+    void addedStepsAreInsertedIntoTheFlowAndNamedInBothLanguages() {
+        draft = drafts.create(
+                analyst,
+                "dog",
+                "Steps",
+                StarterServiceTemplate.files("dog", "Dogs", "amr").texts());
+        ProcessEditorPage modeler =
+                new ProcessEditorPage(console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800));
+        Page page = modeler.page();
+        modeler.open(draft, "dog.bpmn", "issuePermit");
+        String date = addStep(modeler, "readDate");
+        modeler.save();
+        assertThat(savedText("dog.bpmn"))
+                .contains(flow("issuePermit", date), flow(date, "tellGranted"))
+                .doesNotContain(flow("issuePermit", "tellGranted"));
+        assertThat(savedText("dog_en.properties")).contains("element." + date + "=Read the date\n");
+        assertThat(savedText("dog_zh_CN.properties")).contains("element." + date + "=取当天日期\n");
+
+        modeler.open(draft, "dog.bpmn", "f-grant");
+        page.locator("[data-tool=step]").click();
+        page.locator(".djs-popup [data-id=gateway]").click();
+        assertThat(modeler.property("id")).hasValue(Pattern.compile("^Gateway_"));
+        String gateway = modeler.property("id").inputValue();
+        String branch = addStep(modeler, "notify");
+        modeler.save();
+        assertThat(savedText("dog.bpmn"))
+                .contains(flow(gateway, "issuePermit"), flow(gateway, branch))
+                .containsPattern(flow("decided", gateway) + ">\\s*<bpmn:conditionExpression");
+
+        page.locator("[data-tool=whole]").click();
+        screens.screenshot(page, "inserted-steps-en");
+        BoundingBox palette = page.locator(".djs-palette").boundingBox();
+        double right = palette.x + palette.width;
+        for (String id : List.of("applied", "decided", gateway, "issuePermit", date, "tellGranted", "granted")) {
+            BoundingBox box = modeler.shape(id).boundingBox();
+            assertThat(box.x).as("left edge of %s", id).isGreaterThan(right);
+            right = box.x + box.width;
+        }
+        assertThat(right).isLessThan(page.locator(".process-properties").boundingBox().x);
+    }
+
+    /** Returns the new step's id. */
+    private static String addStep(ProcessEditorPage modeler, String template) {
+        String selected = modeler.property("id").inputValue();
+        modeler.addStep(template);
+        assertThat(modeler.property("id")).not().hasValue(selected);
+        return modeler.property("id").inputValue();
+    }
+
+    private static String flow(String source, String target) {
+        return "sourceRef=\"" + source + "\" targetRef=\"" + target + '"';
     }
 
     private void checkViewingCreatesNoRevision(ProcessEditorPage modeler) {

@@ -33,12 +33,10 @@ final class ProcessEditorOptions {
     static Map<String, Object> of(
             ModelFiles files, Set<String> staffed, List<TemplateDescriptor> templates, Locale language) {
         ElementTemplateWriter writer = new ElementTemplateWriter(templates);
-        Map<String, String> messages = messagesWithPrefix("org.chancery.console.editor.process", "", language);
-        for (String bundle : EngineModules.collect(EngineModule::messageBundles)) {
-            for (String prefix : List.of("template.", "property.")) {
-                messagesWithPrefix(bundle, prefix, language).forEach((key, text) -> messages.put(prefix + key, text));
-            }
-        }
+        Map<String, String> messages = editorMessages(language);
+        Map<String, String> otherNames =
+                editorMessages(language.getLanguage().equals("en") ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH);
+        otherNames.keySet().removeIf(key -> !key.startsWith("template.") || key.endsWith(".hint"));
         Map<String, String> statusTexts = messagesWithPrefix("org.chancery.console.messages", "status.", language);
         Map<String, String> statuses = new LinkedHashMap<>();
         for (CaseService.Status status : CaseService.Status.values()) {
@@ -65,9 +63,20 @@ final class ProcessEditorOptions {
         return Map.of(
                 "language", language.getLanguage(),
                 "words", messages,
+                "otherWords", otherNames,
                 "templates", writer.addTemplates(TEMPLATES.deepCopy()),
                 "properties", writer.addProperties(PROPERTIES.deepCopy()),
                 "offers", choices);
+    }
+
+    private static Map<String, String> editorMessages(Locale language) {
+        Map<String, String> messages = messagesWithPrefix("org.chancery.console.editor.process", "", language);
+        for (String bundle : EngineModules.collect(EngineModule::messageBundles)) {
+            for (String prefix : List.of("template.", "property.")) {
+                messagesWithPrefix(bundle, prefix, language).forEach((key, text) -> messages.put(prefix + key, text));
+            }
+        }
+        return messages;
     }
 
     /** Returns the departments of the draft's user tasks, in file order. */
