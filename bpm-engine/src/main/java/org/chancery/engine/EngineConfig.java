@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -183,6 +184,11 @@ public record EngineConfig(
     /** Returns the office's time zone: that of its business calendar, or else that of the clock. */
     public ZoneId zone() {
         return businessCalendar().map(BusinessCalendar::zone).orElseGet(clock::getZone);
+    }
+
+    /** Returns the clock in the office's time zone, for use where the day matters. */
+    public Clock officeClock() {
+        return ((InstantSource) clock::instant).withZone(zone());
     }
 
     /** Returns the directory for state stored alongside the database; empty if that state is held in memory. */

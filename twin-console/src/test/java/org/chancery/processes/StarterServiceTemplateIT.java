@@ -46,7 +46,7 @@ class StarterServiceTemplateIT {
     @Test
     void passesTheChecksAndRunsConformantly(@TempDir Path data) {
         Clock monday =
-                Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-23T01:00:00Z")));
+                Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), Instant.parse("2026-11-22T23:00:00Z")));
         LegalClock legal = TestCalendar.legalClock();
         List<ServiceBundle> shipped = List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal));
         EngineConfig config = new EngineConfig(
@@ -89,6 +89,9 @@ class StarterServiceTemplateIT {
             CaseService.View refused = submitAndDecide(engine, "b", Map.of("decision", "refuse", "ground", "No room"));
             CaseService.View second = submitAndDecide(engine, "c", Map.of("decision", "grant"));
 
+            assertThat(first.summary().number())
+                    .as("the office's day, while it is still Sunday in UTC")
+                    .startsWith("STALL-20261123-");
             assertThat(first.summary().status()).isEqualTo(CaseService.Status.GRANTED);
             assertThat(first.summary().ended()).isPresent();
             assertThat(first.summary().promised())

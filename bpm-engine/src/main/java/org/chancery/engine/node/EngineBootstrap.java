@@ -244,7 +244,7 @@ public final class EngineBootstrap {
                 PersonalValueSession.factory(
                         keys, () -> shard.replica().models().files())));
         List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());
-        handlers.add(new CaseOpeningHandler(shard, config.clock()));
+        handlers.add(new CaseOpeningHandler(shard, config.officeClock()));
         handlers.add(searchIndexer);
         engine.setCustomHistoryEventHandlers(handlers);
 
@@ -289,7 +289,7 @@ public final class EngineBootstrap {
                 keys,
                 input,
                 shard,
-                config.clock(),
+                config.officeClock(),
                 config.filingsPerHour());
         DefaultCaseService cases =
                 new DefaultCaseService(transactions, starter, rights, engine, models, keys, ledger, decryptor);

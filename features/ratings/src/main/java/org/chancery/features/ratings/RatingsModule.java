@@ -25,8 +25,12 @@ public final class RatingsModule implements ServiceExtension, CaseExtension, Sce
 
     @Override
     public void register(ModuleContext c) {
-        var followUps =
-                new RatingFollowUpHandler(c.engine().getRuntimeService(), c.models(), c.keys(), c.shard(), c.clock());
+        var followUps = new RatingFollowUpHandler(
+                c.engine().getRuntimeService(),
+                c.models(),
+                c.keys(),
+                c.shard(),
+                c.config().officeClock());
         var ratedCases = new RatedCaseLookup(c.tasks(), c.cases()::fieldsForReviewer);
         var ratings = new DefaultRatingService(c.transactions(), followUps, ratedCases, c.keys(), c.shard(), c.clock());
         c.services().register(RatingService.class, ratings, CrossShardRatingService.class);

@@ -2,7 +2,6 @@ package org.chancery.features.city.engine.cases;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +42,8 @@ public final class DefaultCityCaseService implements CityCaseService {
         this.reasonValidator = reasonValidator;
         this.transactions = transactions;
         this.shard = shard;
-        this.decisions = new ActiveDecisionEvaluator(
-                engine.getRepositoryService(), ((InstantSource) config.clock()::instant).withZone(config.zone()));
-        this.starter = new CityCaseStarter(engine.getRuntimeService(), models, config.clock());
+        this.decisions = new ActiveDecisionEvaluator(engine.getRepositoryService(), config.officeClock());
+        this.starter = new CityCaseStarter(engine.getRuntimeService(), models, config.officeClock());
         this.jobs = new TwinExternalTaskClient(
                 engine.getExternalTaskService(),
                 models.files(),
