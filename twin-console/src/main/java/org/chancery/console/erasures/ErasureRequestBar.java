@@ -2,6 +2,8 @@ package org.chancery.console.erasures;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeLabel;
+import com.vaadin.flow.component.html.Span;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ public class ErasureRequestBar extends Div {
         reasons.forEach(reason -> options.put(reason.name(), getTranslation("erasure.ground." + reason)));
         HtmlSelect reason = new HtmlSelect(options);
         reason.getElement().setAttribute("aria-label", getTranslation("erasure.ground"));
+        NativeLabel field = new NativeLabel();
+        field.add(new Span(getTranslation("erasure.ground")), reason);
         Div errorArea = new Div();
         NativeButton send = Widgets.styled(new NativeButton(label), "action", "primary");
         send.addClickListener(click -> {
@@ -34,6 +38,6 @@ public class ErasureRequestBar extends Div {
                 send.setEnabled(true);
             }
         });
-        add(errorArea, Widgets.box("search-bar", reason, send));
+        add(errorArea, Widgets.box("search-bar", field, send));
     }
 }

@@ -16,6 +16,7 @@ import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.erasures.ErasureRequestBar;
 import org.chancery.console.erasures.ErasureSource;
 import org.chancery.console.erasures.ErasuresView;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.SubjectErasure;
@@ -56,7 +57,7 @@ record EntryErasureSource(RegisterContext context, ErasureFormatter formatter)
         return new Section(
                 new H2(ui.getTranslation("registers.erasure.title", register)),
                 new Paragraph(ui.getTranslation("registers.erasure.text")),
-                key,
+                Widgets.box("search-bar", key),
                 new ErasureRequestBar(
                         Stream.of(LegalBasis.values())
                                 .filter(reason -> reason != LegalBasis.RETENTION_ENDED)

@@ -538,6 +538,10 @@ class RegisterConsoleIT {
         Page officer = console.openAs("officer", "en", ColorScheme.LIGHT, 1280, 800);
         officer.navigate("erasures?register=barred");
         officer.locator("#erasure-entry-key input").fill(id);
+        assertThat(officer.locator("#erasure-entry-key :is(input, label)")
+                        .evaluateAll("all => all.map(one => one.scrollWidth > one.clientWidth)"))
+                .as("whether the key or its label is cut off")
+                .isEqualTo(List.of(false, false));
         screens.check(officer, "personal-erasure", "en");
         officer.locator("section .search-bar button").click();
         assertThat(officer.locator(".erasure-decision")).containsText(id);
