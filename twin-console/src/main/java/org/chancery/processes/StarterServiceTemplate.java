@@ -22,19 +22,27 @@ public final class StarterServiceTemplate {
 
     private StarterServiceTemplate() {}
 
+    /** Creates a service that has the same title in both languages. */
+    public static ModelFiles files(String key, String title, String office) {
+        return files(key, title, title, office);
+    }
+
     /**
      * @param key the process key; must match {@link #CODE}
-     * @param title a single line
+     * @param chinese the title in Chinese, on a single line; likewise {@code english}
      * @param office the deciding organisation; must match {@link #CODE}
      * @throws IllegalArgumentException if an argument is invalid
      */
-    public static ModelFiles files(String key, String title, String office) {
-        if (!key.matches(CODE) || !office.matches(CODE) || title.chars().anyMatch(Character::isISOControl)) {
+    public static ModelFiles files(String key, String chinese, String english, String office) {
+        if (!key.matches(CODE)
+                || !office.matches(CODE)
+                || (chinese + english).chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("invalid service key, title or office");
         }
         Map<String, String> files = new HashMap<>();
         files.put(PackManifest.FILE, "{\n  \"process\": \"" + key + "\"\n}\n");
         for (String suffix : SUFFIXES) {
+            String title = suffix.equals("_en.properties") ? english : chinese;
             files.put(
                     key + suffix,
                     read("starter/starter" + suffix)

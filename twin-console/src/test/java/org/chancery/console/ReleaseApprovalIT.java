@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.cli.CommandRun;
 import org.chancery.console.workbench.DraftTab;
@@ -170,6 +171,7 @@ class ReleaseApprovalIT {
 
         analyst.locator("#release-ground").fill(REASON);
         press(analyst, "propose", "PROPOSED");
+        assertThat(colleague.locator("[data-of=changes] p")).hasText(Pattern.compile("^This is a new service\\D+$"));
         press(analyst, "withdraw", "WITHDRAWN");
 
         press(analyst, "propose", "PROPOSED");

@@ -26,15 +26,19 @@ abstract class WorkbenchDraftsTests extends WorkbenchIT.SharedApplication {
         DraftService drafts = console.bean(Engine.class).service(DraftService.class);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
         Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
-        page.locator("#new-name").fill("Market stall");
+        page.locator("#new-english").fill("Market stall");
+        page.locator("#new-chinese").fill("摊位许可");
         page.locator("#new-key").fill("est");
-        page.locator("#new-office").fill("amr");
+        assertThat(page.locator("#new-office [value=amr]")).hasText("Market Regulation (registrar) · amr");
+        page.locator("#new-office").selectOption("amr");
         button(page, "Make service").click();
         assertThat(page.locator("[data-way=new] [role=alert]")).containsText("already exists");
         page.locator("#new-key").fill("stall");
         BrowserRetry.until(page, button(page, "Make service")::click, page.locator(".draft-head"));
         String id = drafts.list(analyst).getFirst().id();
         ModelFiles initial = drafts.files(analyst, new ModelRevisionRef.DraftRevision(id, 1));
+        assertThat(initial.texts().get("stall_en.properties")).contains("title=Market stall\n");
+        assertThat(initial.texts().get("stall_zh_CN.properties")).contains("title=摊位许可\n");
 
         page.locator("[data-tab=timeline]").click();
         page.getByText("Import files into this draft").click();

@@ -128,6 +128,26 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
                         "option.action.revoke=New option");
     }
 
+    @Test
+    void newTablesReadAFieldOfTheApplication() {
+        Page page = openNewDraft(FORM);
+        addFile(page, "DECISION", "district");
+        assertThat(files().texts().get("district.dmn")).contains("typeRef=\"string\"><text>companyName</text>");
+        addFile(page, "FEE", "fee");
+        assertThat(files().texts().get("fee.dmn")).contains("typeRef=\"number\"><text>staffExpected</text>");
+        assertThat(page.locator(".tjs-table tbody tr")).hasCount(2);
+        assertThat(page.locator("#edit-findings > summary")).containsText("nothing found");
+        screens.screenshot(page, "fee-table-en");
+    }
+
+    private static void addFile(Page page, String kind, String name) {
+        page.locator("#edit-add summary").click();
+        page.locator("#new-kind").selectOption(kind);
+        page.locator("#new-name").fill(name);
+        page.locator("#add-file").click();
+        DraftEditorPage.awaitEditor(page, name + ".dmn");
+    }
+
     private Page openNewDraft(String file) {
         drafts = console.bean(Engine.class).service(DraftService.class);
         analyst = RegistrationCaseFixture.actor(console, "analyst");

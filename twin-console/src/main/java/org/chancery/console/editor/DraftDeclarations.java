@@ -3,10 +3,14 @@ package org.chancery.console.editor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelXmlParser;
 import org.w3c.dom.Element;
@@ -18,6 +22,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Maps the keys declared in a draft's files to display names. Skips unreadable files, which the checks report. */
 final class DraftDeclarations {
+
+    private static final Pattern START_FORM = Pattern.compile("startEvent\\s[^>]{0,2000}:formRef=\"([^\"]+)\"");
+
+    /** DMN types by form-js type. */
+    private static final Map<String, String> INPUT_TYPES = Map.of(
+            "textfield", "string", "radio", "string", "select", "string", "number", "number", "checkbox", "boolean");
 
     private DraftDeclarations() {}
 
@@ -42,14 +52,45 @@ final class DraftDeclarations {
     /** @param suffix {@code .form}, or that of a module's declarations */
     static Map<String, String> findForms(ModelFiles files, String suffix) {
         Map<String, String> declared = new LinkedHashMap<>();
-        for (String form : files.filterBySuffix(suffix).values()) {
-            try {
-                add(declared, JsonMapper.shared().readTree(form).path("id").stringValue(""), "");
-            } catch (JacksonException unreadable) {
-                continue;
-            }
-        }
+        files.filterBySuffix(suffix).values().stream()
+                .flatMap(DraftDeclarations::parse)
+                .forEach(form -> add(declared, form.path("id").stringValue(""), ""));
         return declared;
+    }
+
+    /** Returns the key and DMN type of each start form field that a table can read, personal fields last. */
+    static Stream<Map.Entry<String, String>> findApplicationFields(ModelFiles files) {
+        List<String> startForms = files.filterBySuffix(".bpmn").values().stream()
+                .flatMap(process -> START_FORM.matcher(process).results())
+                .map(found -> found.group(1))
+                .toList();
+        return files.filterBySuffix(".form").values().stream()
+                .flatMap(DraftDeclarations::parse)
+                .filter(form -> startForms.contains(form.path("id").stringValue("")))
+                .flatMap(DraftDeclarations::fieldsOf)
+                .filter(field -> INPUT_TYPES.containsKey(field.path("type").stringValue(""))
+                        && field.path("key").stringValue("").matches("[A-Za-z]\\w*"))
+                .sorted(Comparator.comparing(field ->
+                        !field.at("/properties/privacy").stringValue("").equals("public")))
+                .map(field -> Map.entry(
+                        field.path("key").stringValue(),
+                        INPUT_TYPES.get(field.path("type").stringValue())));
+    }
+
+    /** Includes the fields of sections, but not those of lists. */
+    private static Stream<JsonNode> fieldsOf(JsonNode parent) {
+        return parent.path("components")
+                .valueStream()
+                .flatMap(field ->
+                        field.path("type").stringValue("").equals("group") ? fieldsOf(field) : Stream.of(field));
+    }
+
+    private static Stream<JsonNode> parse(String form) {
+        try {
+            return Stream.of(JsonMapper.shared().readTree(form));
+        } catch (JacksonException unreadable) {
+            return Stream.empty();
+        }
     }
 
     /** Returns the keys of the option texts that the forms and declarations use, apart from one file. */

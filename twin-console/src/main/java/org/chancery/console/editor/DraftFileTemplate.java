@@ -17,6 +17,7 @@ import org.chancery.engine.ModelFiles;
  * A type of file that can be added to a draft, with its initial content. The file's name is also its key.
  *
  * @param id identifies it in the toolbar
+ * @param text a format string; its arguments are the name, a department, and the key and type of an application field
  */
 record DraftFileTemplate(String id, String suffix, String text) {
 
@@ -29,7 +30,7 @@ record DraftFileTemplate(String id, String suffix, String text) {
             }
             """);
 
-    static final DraftFileTemplate DECISION = new DraftFileTemplate("DECISION", ".dmn", """
+    private static final String TABLE = """
             <?xml version="1.0" encoding="UTF-8"?>
             <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" \
             xmlns:dmndi="https://www.omg.org/spec/DMN/20191111/DMNDI/" xmlns:dc="http://www.omg.org/spec/DMN/20180521/DC/" \
@@ -38,9 +39,9 @@ record DraftFileTemplate(String id, String suffix, String text) {
               <decision id="%1$s" name="%1$s" camunda:historyTimeToLive="P3650D">
                 <decisionTable id="%1$s-table" hitPolicy="FIRST">
                   <input id="%1$s-in">
-                    <inputExpression id="%1$s-expression" typeRef="string"><text>organisation</text></inputExpression>
+                    <inputExpression id="%1$s-expression" typeRef="%4$s"><text>%3$s</text></inputExpression>
                   </input>
-                  <output id="%1$s-out" name="outcome" typeRef="string" />
+            OUTPUT_AND_RULES\
                 </decisionTable>
               </decision>
               <dmndi:DMNDI>
@@ -51,6 +52,23 @@ record DraftFileTemplate(String id, String suffix, String text) {
                 </dmndi:DMNDiagram>
               </dmndi:DMNDI>
             </definitions>
+            """;
+
+    static final DraftFileTemplate DECISION = table("DECISION", """
+            <output id="%1$s-out" name="outcome" typeRef="string" />
+            """);
+
+    /** A decision with two bands of a number. */
+    static final DraftFileTemplate FEE = table("FEE", """
+            <output id="%1$s-out" name="fee" typeRef="number" />
+            <rule id="%1$s-1">
+              <inputEntry id="%1$s-1-in"><text>&lt; 10</text></inputEntry>
+              <outputEntry id="%1$s-1-out"><text>0</text></outputEntry>
+            </rule>
+            <rule id="%1$s-2">
+              <inputEntry id="%1$s-2-in"><text>&gt;= 10</text></inputEntry>
+              <outputEntry id="%1$s-2-out"><text>0</text></outputEntry>
+            </rule>
             """);
 
     static final DraftFileTemplate PROCESS = new DraftFileTemplate("PROCESS", ".bpmn", """
@@ -72,9 +90,13 @@ record DraftFileTemplate(String id, String suffix, String text) {
             </bpmn:definitions>
             """);
 
+    private static DraftFileTemplate table(String id, String outputAndRules) {
+        return new DraftFileTemplate(id, ".dmn", TABLE.replace("OUTPUT_AND_RULES", outputAndRules.indent(6)));
+    }
+
     /** Returns the console's own types, then the declarations for which a module has a template. */
     static List<DraftFileTemplate> all() {
-        List<DraftFileTemplate> all = new ArrayList<>(List.of(FORM, DECISION, PROCESS));
+        List<DraftFileTemplate> all = new ArrayList<>(List.of(FORM, DECISION, FEE, PROCESS));
         for (String suffix : EngineModules.collect(EngineModule::declarationSuffixes)) {
             read(suffix).ifPresent(text -> all.add(new DraftFileTemplate(suffix, suffix, text)));
         }
@@ -102,7 +124,12 @@ record DraftFileTemplate(String id, String suffix, String text) {
     Map<String, String> createFiles(String name, ModelFiles draft) {
         String department =
                 ProcessEditorOptions.candidateGroups(draft).findFirst().orElse("");
-        Map<String, String> files = new HashMap<>(Map.of(fileName(name), text.formatted(name, department)));
+        Map.Entry<String, String> input = DraftDeclarations.findApplicationFields(draft)
+                .filter(field -> this != FEE || field.getValue().equals("number"))
+                .findFirst()
+                .orElse(Map.entry("quantity", "number"));
+        Map<String, String> files = new HashMap<>(
+                Map.of(fileName(name), text.formatted(name, department, input.getKey(), input.getValue())));
         if (this == PROCESS) {
             files.put(name + "_en.properties", "title=" + name + "\n");
             files.put(name + "_zh_CN.properties", "title=" + name + "\n");

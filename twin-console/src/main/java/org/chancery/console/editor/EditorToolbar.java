@@ -84,7 +84,9 @@ class EditorToolbar extends Div {
         Map<String, DraftFileTemplate> templates = new HashMap<>();
         for (DraftFileTemplate kind : DraftFileTemplate.all()) {
             templates.put(kind.id(), kind);
-            kinds.put(kind.id(), kindLabel(kind.suffix()));
+            kinds.put(
+                    kind.id(),
+                    kind == DraftFileTemplate.FEE ? getTranslation("edit.add.fee") : kindLabel(kind.suffix()));
         }
         HtmlSelect kind = new HtmlSelect(kinds);
         kind.setId("new-kind");

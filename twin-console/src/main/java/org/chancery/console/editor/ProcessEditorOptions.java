@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
@@ -61,12 +62,18 @@ final class ProcessEditorOptions {
             choices.put(suffix, DraftDeclarations.findForms(files, suffix));
         }
         return Map.of(
-                "language", language.getLanguage(),
-                "words", messages,
-                "otherWords", otherNames,
-                "templates", writer.addTemplates(TEMPLATES.deepCopy()),
-                "properties", writer.addProperties(PROPERTIES.deepCopy()),
-                "offers", choices);
+                "language",
+                language.getLanguage(),
+                "words",
+                messages,
+                "otherWords",
+                otherNames,
+                "templates",
+                writer.addTemplates(TEMPLATES.deepCopy()),
+                "properties",
+                writer.addProperties(PROPERTIES.deepCopy()),
+                "offers",
+                choices);
     }
 
     private static Map<String, String> editorMessages(Locale language) {
@@ -91,6 +98,7 @@ final class ProcessEditorOptions {
         Map<String, String> departments = messagesWithPrefix("org.chancery.console.messages", "org.", language);
         departments.remove("public");
         Stream.concat(staffed.stream(), candidateGroups(files)).forEach(code -> departments.putIfAbsent(code, code));
+        departments.replaceAll(WorkbenchContext::departmentLabel);
         return departments;
     }
 

@@ -22,16 +22,18 @@ class ReleaseEvidenceList extends UnorderedList {
 
     private final String draft;
 
-    /** @param hasPredecessor whether an earlier version exists, so that there is a history to backtest */
+    /** @param hasPredecessor whether an earlier version exists, so that there is something to compare and backtest */
     ReleaseEvidenceList(Evidence evidence, boolean hasPredecessor) {
         this.draft = evidence.revision().draft();
         addClassName("attached");
         setId("release-evidence");
         addChecks(evidence);
         addScenarios(evidence);
-        addChanges(evidence);
         if (hasPredecessor) {
+            addChanges(evidence);
             evidence.backtest().ifPresentOrElse(this::addBacktest, () -> addMissingBacktest(evidence));
+        } else {
+            addItem(DraftTab.CHANGES, Verdict.WARNING, getTranslation("enact.changes.new"));
         }
     }
 

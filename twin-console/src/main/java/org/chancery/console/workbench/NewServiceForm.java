@@ -1,19 +1,23 @@
 package org.chancery.console.workbench;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
 
 /** Creates a draft of a new service from a {@link NewServiceTemplate}. */
 class NewServiceForm extends NewDraftForm {
 
     private static final String CODE = "[a-z][a-z0-9]{1,19}";
+    private static final String LINE = "[^\\p{Cntrl}]+";
 
     private final transient WorkbenchContext context;
     private final transient NewServiceTemplate template;
     private final transient Consumer<Supplier<String>> createAndOpen;
-    private final LabelledField title;
+    private final LabelledField english;
+    private final LabelledField chinese;
     private final LabelledField key;
     private final LabelledField office;
 
@@ -22,14 +26,26 @@ class NewServiceForm extends NewDraftForm {
         this.context = context;
         this.template = template;
         this.createAndOpen = createAndOpen;
-        title = addTextField("name", "");
+        chinese = addTextField("chinese", "");
+        english = addTextField("english", "");
         key = addTextField("key", text("key.hint"));
-        office = addTextField("office", text("office.hint"));
+        List<String> departments = context.people().departments().stream()
+                .filter(code -> code.matches(CODE))
+                .sorted()
+                .toList();
+        office = LabelledField.select(
+                "new-office",
+                text("office"),
+                text("office.none"),
+                departments,
+                code -> WorkbenchContext.departmentLabel(code, Widgets.departmentName(this, code)));
+        fields.add(office);
     }
 
     @Override
     void submit() {
-        if (!validate(title, "[^\\p{Cntrl}]+", "name")
+        if (!validate(chinese, LINE, "chinese")
+                || !validate(english, LINE, "english")
                 || !validate(key, CODE, "key")
                 || !validate(office, CODE, "office")) {
             return;
@@ -43,8 +59,8 @@ class NewServiceForm extends NewDraftForm {
                 .create(
                         CurrentUser.actor(),
                         key.value(),
-                        title.value(),
-                        template.createFiles(key.value(), title.value(), office.value())
+                        (getLocale().getLanguage().equals("en") ? english : chinese).value(),
+                        template.createFiles(key.value(), chinese.value(), english.value(), office.value())
                                 .texts()));
     }
 }

@@ -6,6 +6,9 @@ import org.chancery.engine.ModelFiles;
 @FunctionalInterface
 public interface NewServiceTemplate {
 
-    /** @param key 2 to 20 lower-case letters and digits, starting with a letter; likewise {@code office} */
-    ModelFiles createFiles(String key, String title, String office);
+    /**
+     * @param key 2 to 20 lower-case letters and digits, starting with a letter; likewise {@code office}
+     * @param chinese the title in Chinese; likewise {@code english}
+     */
+    ModelFiles createFiles(String key, String chinese, String english, String office);
 }

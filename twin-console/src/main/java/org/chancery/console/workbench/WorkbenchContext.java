@@ -37,6 +37,11 @@ public record WorkbenchContext(
         return actor.hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR);
     }
 
+    /** Returns a department's name with its code, which scenarios and registers use. */
+    public static String departmentLabel(String code, String name) {
+        return name.equals(code) ? code : name + " · " + code;
+    }
+
     /** Describes a draft's current editor, or its state if it is not open. */
     String describeState(DraftService.Draft draft, Actor user, Locale locale) {
         if (draft.state() != DraftService.State.OPEN) {

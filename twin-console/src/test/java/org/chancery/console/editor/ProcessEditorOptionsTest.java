@@ -38,7 +38,8 @@ class ProcessEditorOptionsTest {
     void departmentsThatHaveAccountsOrTasksAreOfferedThoughTheyHaveNoName() {
         JsonNode departments = options(Locale.ENGLISH).at("/offers/departments");
         assertThat(departments.propertyNames()).contains("water", "parks").doesNotContain("public", "${who}");
-        assertThat(departments.get("tax").asString()).isEqualTo("Taxation");
+        assertThat(departments.get("tax").asString()).isEqualTo("Taxation · tax");
+        assertThat(departments.get("water").asString()).isEqualTo("water");
     }
 
     @Test
