@@ -37,7 +37,7 @@
       return;
     }
     if (element.matches('details')) element.open = true;
-    const wanted = TYPED.includes(name) ? [EDITABLE] : ['a[aria-current], [aria-current] a', 'a[href]'];
+    const wanted = TYPED.includes(name) ? [EDITABLE] : ['nav select, a[aria-current], [aria-current] a', 'a[href]'];
     const within = [...wanted, CONTROLS].map((selector) => first(element, selector)).find(Boolean);
     const target = element.matches(CONTROLS) ? element : (within ?? element);
     if (!target.matches(CONTROLS)) target.tabIndex = -1;
@@ -76,7 +76,7 @@
 
   function asksForHelp(event) {
     const [target] = event.composedPath();
-    const types = target.isContentEditable || target.matches?.(`:is(${FIELDS}):not([type='checkbox'], [type='radio'])`);
+    const types = target.isContentEditable || target.matches?.(`:is(${FIELDS}):not(select, [type='checkbox'], [type='radio'])`);
     const plain = !event.ctrlKey && !event.altKey;
     return ['?', '？'].includes(event.key) && plain && !types && document.getElementById('key-help-single').checked;
   }

@@ -3,7 +3,10 @@ package org.chancery.console.shell;
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Tag;
 import com.vaadin.flow.dom.Element;
+import java.text.Collator;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /** A native select element. */
@@ -28,6 +31,15 @@ public class HtmlSelect extends HtmlContainer {
                         .setAttribute("selected", value.equals(selected))
                         .setText(text)));
         getElement().addPropertyChangeListener("value", "change", change -> {});
+    }
+
+    /** Sorts options by their labels, alphabetically or by pinyin. */
+    public static Map<String, String> sortByLabel(Map<String, String> options, Locale locale) {
+        Map<String, String> sorted = new LinkedHashMap<>();
+        options.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Collator.getInstance(locale)))
+                .forEach(option -> sorted.put(option.getKey(), option.getValue()));
+        return sorted;
     }
 
     /** Returns the selected value, or the initial one if the browser sent an unknown value. */

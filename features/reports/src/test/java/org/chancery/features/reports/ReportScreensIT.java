@@ -108,6 +108,16 @@ class ReportScreensIT {
         assertThat(page.locator("[data-step=bankRemedy] td").nth(1)).hasText("1");
         assertThat(page.locator(".navigation [aria-current]")).hasText("Heatmap");
         screens.check(page, "heatmap-now", "en");
+
+        Locator service = page.locator("[data-choice=service] select");
+        assertThat(service).hasValue("est");
+        assertThat(service.locator("option").allInnerTexts())
+                .hasSizeGreaterThan(5)
+                .isSorted();
+        service.selectOption("land-mortgage");
+        assertThat(page).hasURL(Pattern.compile("service=land-mortgage"));
+        assertThat(page.locator("[data-step=bankRemedy]")).hasCount(0);
+        assertThat(service).isFocused();
     }
 
     @Test
@@ -151,7 +161,7 @@ class ReportScreensIT {
         page.keyboard().press("Control+Alt+l");
         assertThat(page.locator("[data-key=list]").first()).isFocused();
         page.keyboard().press("Control+Shift+F");
-        Locator chosen = page.locator("[data-choice=service] [aria-current]");
+        Locator chosen = page.locator("[data-choice=service] select");
         assertThat(chosen).isFocused();
         page.keyboard().press("?");
         assertThat(help).isVisible();

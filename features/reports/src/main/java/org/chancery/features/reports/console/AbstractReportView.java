@@ -22,6 +22,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
@@ -63,12 +64,14 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
         parameters = event.getLocation().getQueryParameters();
         filters.removeAll();
         render();
-        if (entered) { // restore focus, since the focused link was redrawn
+        if (entered) { // restore focus, since the focused control was redrawn
             Stream.of("service", "model", "window", "show", "against")
                     .filter(name -> !before.getParameters(name).equals(parameters.getParameters(name)))
                     .findFirst()
                     .ifPresent(name -> getElement()
-                            .executeJs("this.querySelector(`[data-choice=${$0}] [aria-current]`)?.focus()", name));
+                            .executeJs(
+                                    "this.querySelector(`[data-choice=${$0}] :is(select, [aria-current])`)?.focus()",
+                                    name));
         }
         entered = true;
     }
@@ -82,7 +85,7 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
         Optional<Version> nearest = catalogue.findOrDefault(parameter("service"), parameter("model"));
         nearest.ifPresentOrElse(
                 version -> {
-                    addFilter("service", catalogue.titles(), version.key());
+                    addServiceFilter(catalogue.titles(), version.key());
                     addFilter("model", catalogue.versions(version.key()), version.sha256());
                 },
                 () -> report.load(() -> "figures.no-models", key -> Widgets.emptyState(t(key)), ""));
@@ -118,8 +121,6 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
 
     /** @param options labels by value, in display order */
     void addFilter(String name, Map<String, String> options, String selected) {
-        Span label = new Span(t("figures.choice." + name));
-        label.setId("choice-" + name);
         Div links = new Div();
         options.forEach((value, caption) -> {
             RouterLink link = new RouterLink(caption, getClass());
@@ -129,7 +130,24 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
             }
             links.add(link);
         });
-        Nav row = new Nav(label, links);
+        addFilterRow(name, links);
+    }
+
+    /** Adds a drop-down list, because an office has too many services for a row of links. */
+    void addServiceFilter(Map<String, String> services, String selected) {
+        HtmlSelect select = new HtmlSelect(services, selected);
+        select.getElement().setAttribute("aria-labelledby", "choice-service");
+        select.getElement()
+                .addPropertyChangeListener(
+                        "value",
+                        change -> UI.getCurrent().navigate(getClass(), withParameter("service", select.value())));
+        addFilterRow("service", Widgets.box("ground-field", select));
+    }
+
+    private void addFilterRow(String name, Div controls) {
+        Span label = new Span(t("figures.choice." + name));
+        label.setId("choice-" + name);
+        Nav row = new Nav(label, controls);
         row.getElement().setAttribute("aria-labelledby", "choice-" + name).setAttribute("data-choice", name);
         filters.add(row);
     }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.ModelService.Version;
@@ -26,12 +27,12 @@ final class ProcessVersionCatalogue {
         this.locale = locale;
     }
 
-    /** Returns the titles by process key. */
+    /** Returns the titles by process key, sorted by title. */
     Map<String, String> titles() {
         Map<String, String> titles = new LinkedHashMap<>();
         newestFirst.forEach(version -> titles.computeIfAbsent(
                 version.key(), key -> texts.get(version.definitionId(), locale).getOrDefault("title", key)));
-        return titles;
+        return HtmlSelect.sortByLabel(titles, locale);
     }
 
     /** Maps each file hash to the numbers of the versions that share it, newest first. */

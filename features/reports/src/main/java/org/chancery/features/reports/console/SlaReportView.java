@@ -61,7 +61,7 @@ public class SlaReportView extends AbstractReportView {
         String service = titles.containsKey(parameter("service")) ? parameter("service") : "";
         Map<String, String> services = new LinkedHashMap<>(Map.of("", t("figures.all")));
         services.putAll(titles);
-        addFilter("service", services, service);
+        addServiceFilter(services, service);
         ReportWindow window = addWindowFilter();
         List<Period> slots = window.slots(clock.instant(), time.zone());
         report.load(
