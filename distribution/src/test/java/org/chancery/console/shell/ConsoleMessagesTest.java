@@ -21,6 +21,7 @@ import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.NotificationService;
+import org.chancery.engine.conformance.KnownEventTypes;
 import org.chancery.ledger.LedgerStatus;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,15 @@ class ConsoleMessagesTest {
                         keys("nodes.state.", ClusterNodeService.State.values()))
                 .flatMap(List::stream)
                 .forEach(key -> assertThat(texts.containsKey(key)).as(key).isTrue());
+    }
+
+    /** The ledger explorer omits taken flows. */
+    @Test
+    void everyEventTypeHasAName() throws IOException {
+        Properties texts = bundle("en");
+        assertThat(KnownEventTypes.ALL)
+                .filteredOn(type -> !texts.containsKey("act." + type))
+                .containsExactly("taken");
     }
 
     /** MessageFormat would drop a straight apostrophe from a text with parameters. */

@@ -1,5 +1,6 @@
 package org.chancery.console.ledger;
 
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
@@ -12,13 +13,17 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
@@ -27,30 +32,36 @@ import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.TreeHead;
-import tools.jackson.databind.JsonNode;
 
-/** Shows the voters, tree head, checkpoint and entries. The shard and the list position are in the URL. */
+/** Shows the voters, tree head, checkpoint and entries. The shard, the search and the list position are in the URL. */
 @Route("ledger")
 @PermitAll
 public class LedgerView extends AbstractConsoleView implements BeforeEnterObserver {
+
+    private static final Pattern CASE_NUMBER = Pattern.compile("[A-Z0-9]+-\\d{8}-[A-Z0-9-]+");
 
     private final transient ShardRegistry shards;
     private final transient ModelTextCache texts;
     private final transient DateTimeFormats time;
     private final Div shardSelector = new Div();
+    private final Div searchArea = new Div();
     private final Div status = new Div();
     private final Div entries = new Div();
     private transient ShardUrls shard;
     private transient Engine engine;
     private transient Ledger ledger;
+    private transient LedgerQuery query;
+    private LedgerSearchForm form;
     private LedgerEntryList list;
     private long before = Long.MAX_VALUE;
 
@@ -60,7 +71,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
         this.texts = texts;
         this.time = time;
         addClassName("wide");
-        add(new H1(t("ledger.title")), Widgets.lead(t("ledger.lead")), shardSelector, status, entries);
+        add(new H1(t("ledger.title")), Widgets.lead(t("ledger.lead")), shardSelector, searchArea, status, entries);
         live.subscribe(this, this::refresh);
     }
 
@@ -77,13 +88,27 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
                 .filter(text -> text.matches("\\d{1,18}"))
                 .map(Long::parseLong)
                 .orElse(Long.MAX_VALUE);
+        query = LedgerQuery.from(event.getLocation().getQueryParameters());
+        if (form == null || !form.query().equals(query)) { // a new form would lose the keyboard focus
+            form = new LedgerSearchForm(query, HtmlSelect.sortByLabel(serviceTitles(), getLocale()), this::search);
+            searchArea.removeAll();
+            searchArea.add(form);
+        }
         showStatus();
         showEntries();
     }
 
+    private void search(LedgerQuery wanted) {
+        UI.getCurrent().navigate(LedgerView.class, shard.queryParameters(wanted.parameters()));
+    }
+
+    private boolean isBrowsing() {
+        return before != Long.MAX_VALUE || !query.isEmpty();
+    }
+
     private void refresh() {
         showStatus();
-        if (before == Long.MAX_VALUE) {
+        if (!isBrowsing()) {
             list.prependNewEntries(); // only the first page is updated live
         }
     }
@@ -97,6 +122,9 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
             status.add(MessageBanner.problem(t("ledger.noquorum.title"), t("ledger.noquorum")));
         } else if (engine.availability() == EngineAvailability.NO_SUBJECT_KEYS) {
             status.add(MessageBanner.problem(t("ledger.nokeys.title"), t("ledger.nokeys")));
+        }
+        if (isBrowsing()) {
+            return; // the entries come first
         }
         KeyValueList details = new KeyValueList()
                 .addItem(t("ledger.height"), String.valueOf(ledgerStatus.head().size()));
@@ -168,8 +196,14 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
 
     private void showEntries() {
         entries.removeAll();
-        list = new LedgerEntryList(ledger, shard, time, elementNames(), before);
+        LedgerEntryFormatter formatter =
+                new LedgerEntryFormatter(this, getLocale(), texts, definitions(), serviceTitles());
+        LedgerSearch search = new LedgerSearch(ledger, time.zone(), formatter::words, this::findCaseEntries);
+        list = new LedgerEntryList(search, query, shard, time, formatter, before);
         entries.add(new H2(t("ledger.entries")), list);
+        if (!query.isEmpty()) {
+            entries.add(Widgets.box("pager", new Anchor(shard.url("ledger"), t("ledger.search.clear"))));
+        }
     }
 
     /** Returns the definition ids by process key and version. */
@@ -181,21 +215,30 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
                         (a, b) -> a));
     }
 
-    /** Resolves element names if the entry identifies their deployed process. */
-    private BiFunction<JsonNode, JsonNode, String> elementNames() {
-        Map<String, String> definitions = definitions();
-        return (record, transition) -> {
-            String element = transition.path("element").asString("");
-            JsonNode source = transition.has("process")
-                    ? transition
-                    : record; // values shared by all transitions are stored on the record
-            String definition = definitions.get(source.path("process").asString("")
-                    + ' '
-                    + source.path("version").asString(""));
-            return definition == null || element.isEmpty()
-                    ? element
-                    : texts.elementName(definition, element, "", getLocale());
-        };
+    /** Returns the titles of the processes' latest versions by key. */
+    private Map<String, String> serviceTitles() {
+        Map<String, String> titles = new HashMap<>();
+        engine.models()
+                .versions()
+                .forEach(version -> titles.computeIfAbsent(
+                        version.key(),
+                        key -> texts.get(version.definitionId(), getLocale()).getOrDefault("title", key)));
+        return titles;
+    }
+
+    /** A case that the user may not see has no entries, like one that does not exist. */
+    private List<Long> findCaseEntries(String text) {
+        String number = text.toUpperCase(Locale.ROOT);
+        if (!CASE_NUMBER.matcher(number).matches() || !shards.shardOf(number).equals(shard.shard())) {
+            return List.of();
+        }
+        try {
+            return engine.cases().auditTrail(CurrentUser.actor(), number).stream()
+                    .map(CaseService.Step::leaf)
+                    .toList();
+        } catch (EngineException.NotFound | EngineException.NotPermitted hidden) {
+            return List.of();
+        }
     }
 
     /** Shortens the root hash for visual comparison; the tooltip has the full hash. */

@@ -1,0 +1,71 @@
+package org.chancery.console.ledger;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.ledger.Leaf;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The public part of a ledger entry, which names no person.
+ *
+ * @param json a missing node if the text is not JSON
+ */
+record LedgerEntrySummary(long index, String text, JsonNode json) {
+
+    /** The kinds that users can filter by. */
+    static final List<String> KINDS =
+            List.of("business", "office", "deployment", "technical", "barrier", "log-key", "schema", "genesis");
+
+    static LedgerEntrySummary of(Leaf leaf) {
+        String text = new String(leaf.publicPart(), StandardCharsets.UTF_8);
+        try {
+            return new LedgerEntrySummary(
+                    leaf.index(), text, JsonMapper.shared().readTree(text));
+        } catch (JacksonException notJson) {
+            return new LedgerEntrySummary(
+                    leaf.index(), text, JsonMapper.shared().missingNode());
+        }
+    }
+
+    /** Returns the record's kind, but {@code office} for a business record without a case, and else {@code other}. */
+    String kind() {
+        String kind = json.path("kind").stringValue("");
+        if (kind.equals("business") && withTransitions().noneMatch(part -> part.has("case"))) {
+            return "office";
+        }
+        return KINDS.contains(kind) ? kind : "other";
+    }
+
+    Optional<Instant> time() {
+        try {
+            return Optional.of(Instant.parse(json.path("time").stringValue("")));
+        } catch (DateTimeParseException missing) {
+            return Optional.empty();
+        }
+    }
+
+    Stream<JsonNode> transitions() {
+        return json.path("transitions").valueStream();
+    }
+
+    /** Returns the keys of the processes that the entry concerns. */
+    List<String> services() {
+        return withTransitions()
+                .flatMap(part -> Stream.of(part.path("process"), part.path("service")))
+                .filter(JsonNode::isString)
+                .map(JsonNode::stringValue)
+                .distinct()
+                .toList();
+    }
+
+    /** Values that all transitions share are stored on the record. */
+    private Stream<JsonNode> withTransitions() {
+        return Stream.concat(Stream.of(json), transitions());
+    }
+}
