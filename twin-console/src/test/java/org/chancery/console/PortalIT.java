@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.chancery.console.demo.DemoProgress;
 import org.chancery.console.shell.OfficeProperties;
 import org.chancery.engine.Engine;
 import org.chancery.engine.PublicCaseService;
@@ -179,6 +180,8 @@ class PortalIT {
         Page page = console.openAs("founder");
         page.navigate("applied/" + number);
         assertThat(page.locator(".tracking-code")).hasText(code);
+        page.navigate("case/" + number);
+        assertThat(page.locator(".tracking-code")).hasText(code);
     }
 
     @Test
@@ -220,8 +223,11 @@ class PortalIT {
     }
 
     @Test
-    void demoUserSwitchesPersonaFromTheHeader() {
+    void demoHeaderShowsProgressAndSwitchesPersona() {
+        console.bean(DemoProgress.class).set(1, 4);
         Page page = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
+        assertThat(page.locator(".demo-progress")).hasText("Creating example cases: 25%");
+        console.bean(DemoProgress.class).set(4, 4);
 
         page.locator(".persona-switch summary").click();
         page.locator("button[value=registrar]").click();

@@ -25,8 +25,10 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ConsoleModule.Placement;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.TermNameResolver;
@@ -38,6 +40,7 @@ import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.PublicCaseService;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserTaskService;
 
@@ -163,7 +166,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
 
     private void createTabs(String selected) {
         tabs = new TabPanel(this::updateUrl);
-        tabs.addTab("details", fields, erasurePanel);
+        tabs.addTab("details", fields, trackingCode(), erasurePanel);
         if (at == NOW) {
             documentPanels.addTabs(tabs, number);
         }
@@ -286,6 +289,17 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
                         people,
                         unsentReasons,
                         names));
+    }
+
+    /** Empty unless the user is the applicant. */
+    private Div trackingCode() {
+        Div box = new Div();
+        engine.service(PublicCaseService.class)
+                .findTrackingCode(CurrentUser.actor(), number)
+                .ifPresent(code -> box.add(
+                        new KeyValueList().addItem(t("track.code"), Widgets.span("tracking-code", code)),
+                        new Paragraph(PortalPaths.link("track", t("applied.track")))));
+        return box;
     }
 
     private Paragraph proofPageLink() {
