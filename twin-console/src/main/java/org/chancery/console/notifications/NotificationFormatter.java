@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.NotificationService.CaseNotification;
 import org.chancery.engine.NotificationService.Kind;
 
@@ -24,7 +25,7 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
      * Describes the next step and its deadline.
      *
      * @param modelTexts the texts of the case's model: {@code notice.KIND} replaces the default text, and
-     *     {@code status.STATUS}, such as the legal remedy against a refusal, is added when the status changes
+     *     {@code status.STATUS} is added when the status changes, and {@code appeal} after an adverse decision
      */
     public List<String> sentences(CaseNotification notification, Map<String, String> modelTexts, Locale locale) {
         if (notification.kind() == Kind.NOTICE) {
@@ -37,6 +38,9 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
         if (Set.of(Kind.ASKED, Kind.DECIDED, Kind.CLOSED).contains(notification.kind())) {
             Optional.ofNullable(modelTexts.get("status." + notification.status()))
                     .ifPresent(sentences::add);
+            if (Set.of(Status.REFUSED, Status.GRANTED_IN_PART).contains(notification.status())) {
+                sentences.add(modelTexts.getOrDefault("appeal", texts.getTranslation("case.appeal.text", locale)));
+            }
         }
         String dueKey = Set.of(Kind.ASKED, Kind.TASK).contains(notification.kind())
                 ? "notification.by.you"
