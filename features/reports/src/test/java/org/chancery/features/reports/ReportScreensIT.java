@@ -21,6 +21,7 @@ import org.chancery.console.ScreenChecker;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.processes.ShippedPacks;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -57,6 +58,11 @@ class ReportScreensIT {
                 new String(files.get("est.bpmn"), StandardCharsets.UTF_8).replace("\"PT8H\"", "\"PT0.001S\"");
         files.put("est.bpmn", shortened.getBytes(StandardCharsets.UTF_8));
         engine.models().deploy(RegistrationCaseFixture.actor(console, "analyst"), est.name(), files);
+        engine.models()
+                .deploy(
+                        RegistrationCaseFixture.actor(console, "analyst"),
+                        "land",
+                        ShippedPacks.files("land-register").resources());
         RegistrationCaseFixture.createRejectedByBank(console);
         RegistrationCaseFixture.createRefused(console);
     }
