@@ -42,7 +42,7 @@ public final class HtmlElements {
     }
 
     /** @param url relative to the application's root */
-    public static Element link(String url, String text) {
+    public static Element anchor(String url, String text) {
         return element("a", "", text).attr("href", url);
     }
 

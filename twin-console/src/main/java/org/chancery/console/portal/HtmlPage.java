@@ -1,7 +1,7 @@
 package org.chancery.console.portal;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.link;
 
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +60,7 @@ public final class HtmlPage {
 
     /** Adds the link to the page above this one. */
     public HtmlPage back(String url, String text) {
-        return add(link(url, text).addClass("back"));
+        return add(anchor(url, text).addClass("back"));
     }
 
     /** Adds the main heading, which is also the page's title. */

@@ -1,7 +1,7 @@
 package org.chancery.console.portal;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.link;
 
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -176,7 +176,7 @@ public final class PortalRenderer {
         return html.appendChild(element(
                 "body",
                 "",
-                link(path + query + "#main", page.t("nav.skip")).addClass("skip"),
+                anchor(path + query + "#main", page.t("nav.skip")).addClass("skip"),
                 header(request, page, path + query, large),
                 navigation(page, path),
                 element("main", "", page.content().addClass("screen"))
@@ -196,14 +196,14 @@ public final class PortalRenderer {
         Element controls = element(
                 "div",
                 "controls",
-                link(withPreference(url, "language", english ? "zh" : "en"), english ? "中文" : "English")
+                anchor(withPreference(url, "language", english ? "zh" : "en"), english ? "中文" : "English")
                         .attr("lang", english ? "zh-CN" : "en"),
-                link(
+                anchor(
                         withPreference(url, "text", large ? "usual" : "large"),
                         page.t(large ? "portal.text.usual" : "portal.text.large")),
                 LoginTicketFilter.hasTicket(request)
-                        ? link("./", page.t("portal.account"))
-                        : link("login", page.t("login.title")));
+                        ? anchor("./", page.t("portal.account"))
+                        : anchor("login", page.t("login.title")));
         controls.children().addClass("bare");
         return element("header", "masthead", brand, controls);
     }
@@ -216,7 +216,7 @@ public final class PortalRenderer {
     private static Element navigation(HtmlPage page, String path) {
         Element navigation = element("nav", "portal-navigation").attr("aria-label", page.t("nav.label"));
         for (String root : PortalPaths.ROOTS) {
-            Element item = link(root, page.t("portal." + root));
+            Element item = anchor(root, page.t("portal." + root));
             navigation.appendChild(path.split("/")[0].equals(root) ? item.attr("aria-current", "true") : item);
         }
         return navigation;

@@ -1,12 +1,12 @@
 package org.chancery.console.portal;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.element;
 import static org.chancery.console.portal.HtmlElements.emptyState;
 import static org.chancery.console.portal.HtmlElements.facts;
 import static org.chancery.console.portal.HtmlElements.field;
 import static org.chancery.console.portal.HtmlElements.form;
 import static org.chancery.console.portal.HtmlElements.input;
-import static org.chancery.console.portal.HtmlElements.link;
 import static org.chancery.console.portal.HtmlElements.list;
 import static org.chancery.console.portal.HtmlElements.paragraph;
 import static org.chancery.console.portal.HtmlElements.section;
@@ -71,8 +71,8 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
         page.add(element(
                 "div",
                 "chips",
-                link(PortalPaths.HOME, page.t("portal.by-topic")).attr("aria-current", String.valueOf(!byEvent)),
-                link(PortalPaths.HOME + "?by=life-event", page.t("portal.by-life-event"))
+                anchor(PortalPaths.HOME, page.t("portal.by-topic")).attr("aria-current", String.valueOf(!byEvent)),
+                anchor(PortalPaths.HOME + "?by=life-event", page.t("portal.by-life-event"))
                         .attr("aria-current", String.valueOf(byEvent))));
         Map<String, List<Listing>> groups = new TreeMap<>(Collator.getInstance(page.locale()));
         List<Listing> others = new ArrayList<>();
@@ -95,7 +95,7 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
         return element("ul", "services")
                 .appendChildren(listings.stream()
                         .map(listing ->
-                                element("li", "", link(listing.url(), listing.title()), paragraph(listing.summary())))
+                                element("li", "", anchor(listing.url(), listing.title()), paragraph(listing.summary())))
                         .toList());
     }
 
@@ -109,7 +109,7 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
                     .heading(listing.title())
                     .lead(listing.summary())
                     .add(paragraph(
-                            link("apply/form/" + key, page.t("guide.start")).attr("class", "action primary start")))
+                            anchor("apply/form/" + key, page.t("guide.start")).attr("class", "action primary start")))
                     .add(facts(keyFacts(listing, guide, page)));
             listing.text("guide.eligible")
                     .ifPresent(who -> page.add(section(page.t("guide.eligible"), paragraph(who))));

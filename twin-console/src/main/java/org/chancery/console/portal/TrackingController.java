@@ -1,10 +1,10 @@
 package org.chancery.console.portal;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.facts;
 import static org.chancery.console.portal.HtmlElements.field;
 import static org.chancery.console.portal.HtmlElements.form;
 import static org.chancery.console.portal.HtmlElements.input;
-import static org.chancery.console.portal.HtmlElements.link;
 import static org.chancery.console.portal.HtmlElements.notice;
 
 import com.vaadin.flow.server.auth.AnonymousAllowed;
@@ -111,7 +111,7 @@ record TrackingController(PortalRenderer portal, ServiceDirectory directory, Eng
                                 status,
                                 advice),
                         facts(facts),
-                        link("case/" + summary.number(), page.t("track.details"))
+                        anchor("case/" + summary.number(), page.t("track.details"))
                                 .addClass("action"));
     }
 }

@@ -1,7 +1,7 @@
 package org.chancery.console.portal;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.link;
 import static org.chancery.console.portal.HtmlElements.paragraph;
 import static org.chancery.console.portal.HtmlElements.text;
 
@@ -58,7 +58,7 @@ record TransparencyController(PortalRenderer portal, ServiceDirectory directory,
                 .appendChildren(links.map(item -> element(
                                 "li",
                                 "",
-                                link(item.path(), page.t(item.key())),
+                                anchor(item.path(), page.t(item.key())),
                                 paragraph(page.t(item.key() + ".summary"))))
                         .toList());
     }
@@ -79,7 +79,7 @@ record TransparencyController(PortalRenderer portal, ServiceDirectory directory,
                 Function<Function<Performance, String>, Node> cell =
                         value -> text(found.map(value).orElse(StatisticsFormatter.NONE));
                 table.addRow(List.of(
-                        link(listing.url(), listing.title()),
+                        anchor(listing.url(), listing.title()),
                         cell.apply(all -> numbers.count(all.durations().size())),
                         cell.apply(all -> PeriodFormatter.format(all.median(), page)),
                         cell.apply(all -> numbers.percentage(all.withDeadline() - all.late(), all.withDeadline()))));

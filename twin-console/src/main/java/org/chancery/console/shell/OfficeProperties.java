@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The office's appearance, under {@code chancery.office.*}.
+ * Office appearance settings, under {@code chancery.office.*}.
  *
  * @param nameZh the Chinese name in page headers and titles; empty for the product's name
  * @param nameEn the English name in page headers and titles; empty for the product's name

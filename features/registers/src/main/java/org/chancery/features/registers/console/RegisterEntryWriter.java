@@ -1,12 +1,12 @@
 package org.chancery.features.registers.console;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.element;
 import static org.chancery.console.portal.HtmlElements.emptyState;
 import static org.chancery.console.portal.HtmlElements.facts;
 import static org.chancery.console.portal.HtmlElements.field;
 import static org.chancery.console.portal.HtmlElements.form;
 import static org.chancery.console.portal.HtmlElements.input;
-import static org.chancery.console.portal.HtmlElements.link;
 import static org.chancery.console.portal.HtmlElements.notice;
 import static org.chancery.console.portal.HtmlElements.paragraph;
 import static org.chancery.console.portal.HtmlElements.section;
@@ -86,7 +86,7 @@ final class RegisterEntryWriter extends RegisterPageWriter {
                 .findFirst()
                 .filter(latest -> latest.version() > current.map(Entry::version).orElse(0))
                 .ifPresent(latest -> today.appendChild(
-                        paragraph(link(versionUrl(latest), t("registers.upcoming", latest.validFrom())))));
+                        paragraph(anchor(versionUrl(latest), t("registers.upcoming", latest.validFrom())))));
         page.add(today.addClass("entry-current"));
         if (!newest.isEmpty()) {
             String before = page.parameter("before");
@@ -204,17 +204,17 @@ final class RegisterEntryWriter extends RegisterPageWriter {
             Element recorded = element("div", "", recordedAt(entry));
             source(entry).ifPresent(source -> recorded.appendChild(paragraph(source)));
             table.addRow(List.of(
-                    link(versionUrl(entry), entry.version() + " · " + t("registers.change." + entry.change())),
+                    anchor(versionUrl(entry), entry.version() + " · " + t("registers.change." + entry.change())),
                     text(entry.validFrom().toString()),
                     recorded,
                     changes(entry, versions.stream().skip(i + 1L).findFirst())));
         }
         Element pager = element("div", "pager");
         if (!page.parameter("before").isEmpty()) {
-            pager.appendChild(link(url("/entry", "key", key), t("registers.newest")));
+            pager.appendChild(anchor(url("/entry", "key", key), t("registers.newest")));
         }
         if (versions.size() > HISTORY_SIZE) {
-            pager.appendChild(link(
+            pager.appendChild(anchor(
                     url(
                             "/entry",
                             "key",
@@ -231,8 +231,8 @@ final class RegisterEntryWriter extends RegisterPageWriter {
         return entry.change() == RegisterService.Change.LOAD || declaration.personal()
                 ? entry.source()
                         .filter(load -> register.custodian())
-                        .map(load -> link(url("/loads/" + load), t("registers.load.open")))
-                : entry.source().map(number -> link("case/" + number, number));
+                        .map(load -> anchor(url("/loads/" + load), t("registers.load.open")))
+                : entry.source().map(number -> anchor("case/" + number, number));
     }
 
     /** Compares what the user can read, so a change to a withheld value does not appear. */
@@ -260,7 +260,7 @@ final class RegisterEntryWriter extends RegisterPageWriter {
         return section(
                 t("registers.extract"),
                 paragraph(t(absent ? "registers.extract.absent" : "registers.extract.text")),
-                paragraph(link(withQuery(path, "key", key), t("registers.extract.download"))
+                paragraph(anchor(withQuery(path, "key", key), t("registers.extract.download"))
                         .attr("download", true)
                         .attr("router-ignore", true)));
     }

@@ -75,7 +75,7 @@ public class RegisterLoadsView extends AbstractRegisterView {
                         t("registers.load.state")));
         for (Load load : loads) {
             table.addRow(List.of(
-                    HtmlElements.link(url("/loads/" + load.id()), RegisterLoadView.title(load)),
+                    HtmlElements.anchor(url("/loads/" + load.id()), RegisterLoadView.title(load)),
                     HtmlElements.text(context.time().dateTime(load.createdAt(), getLocale())),
                     HtmlElements.text(String.valueOf(load.expected().rows())),
                     HtmlElements.text(t("registers.state." + load.state()))));

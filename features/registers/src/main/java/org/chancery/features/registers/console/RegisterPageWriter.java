@@ -1,7 +1,7 @@
 package org.chancery.features.registers.console;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.link;
 import static org.chancery.console.portal.HtmlElements.text;
 
 import java.net.URLEncoder;
@@ -48,7 +48,7 @@ abstract class RegisterPageWriter {
         for (Register register : registers) {
             RegisterDeclaration declaration = register.declaration();
             table.addRow(List.of(
-                    link(
+                    anchor(
                             root(reader) + "/" + declaration.name(),
                             context.formatter(register, page.locale()).title()),
                     text(page.departmentName(declaration.custodian())),

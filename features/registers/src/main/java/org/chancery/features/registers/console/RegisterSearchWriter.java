@@ -1,11 +1,11 @@
 package org.chancery.features.registers.console;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.element;
 import static org.chancery.console.portal.HtmlElements.emptyState;
 import static org.chancery.console.portal.HtmlElements.field;
 import static org.chancery.console.portal.HtmlElements.form;
 import static org.chancery.console.portal.HtmlElements.input;
-import static org.chancery.console.portal.HtmlElements.link;
 import static org.chancery.console.portal.HtmlElements.paragraph;
 import static org.chancery.console.portal.HtmlElements.text;
 
@@ -37,7 +37,7 @@ final class RegisterSearchWriter extends RegisterPageWriter {
                 .heading(formatter.title())
                 .lead(t("registers.kept-by", page.departmentName(declaration.custodian())));
         if (register.custodian()) {
-            page.add(paragraph(link(url("/loads"), t("registers.loads.title"))));
+            page.add(paragraph(anchor(url("/loads"), t("registers.loads.title"))));
         }
         if (declaration.personal()) {
             return;
@@ -49,15 +49,15 @@ final class RegisterSearchWriter extends RegisterPageWriter {
         Page found = context.registers().search(reader, declaration.name(), field, prefix, after);
         Element pager = element("div", "pager");
         if (!after.isEmpty()) {
-            pager.appendChild(link(url("", "field", index, "q", prefix), t("registers.first-page")));
+            pager.appendChild(anchor(url("", "field", index, "q", prefix), t("registers.first-page")));
         } else if (index.isEmpty()
                 && RegisterEntryWriter.isKey(prefix)
                 && found.entries().stream().noneMatch(entry -> entry.key().equals(prefix))) {
-            pager.appendChild(link(url("/entry", "key", prefix), t("registers.prove-absence", prefix)));
+            pager.appendChild(anchor(url("/entry", "key", prefix), t("registers.prove-absence", prefix)));
         }
         found.next()
                 .ifPresent(next -> pager.appendChild(
-                        link(url("", "field", index, "q", prefix, "after", next), t("registers.next-page"))));
+                        anchor(url("", "field", index, "q", prefix, "after", next), t("registers.next-page"))));
         page.add(
                 searchForm(index, prefix),
                 found.entries().isEmpty()
@@ -108,7 +108,7 @@ final class RegisterSearchWriter extends RegisterPageWriter {
                         .toList());
         for (Entry entry : entries) {
             List<Node> cells = new ArrayList<>();
-            cells.add(link(url("/entry", "key", entry.key()), entry.key()));
+            cells.add(anchor(url("/entry", "key", entry.key()), entry.key()));
             fields.stream()
                     .skip(1)
                     .forEach(field -> cells.add(text(HtmlTable.abbreviate(formatter.value(entry, field)))));

@@ -66,7 +66,7 @@ class RegisterFormatterTest {
     void tableEscapesItsTexts() {
         HtmlTable table = new HtmlTable("<i>", List.of("\"><i>"));
         table.addRow(List.of(HtmlElements.text("<i>")));
-        table.addRow(List.of(HtmlElements.link("registers/\"><i>", "<i>")));
+        table.addRow(List.of(HtmlElements.anchor("registers/\"><i>", "<i>")));
 
         assertThat(Jsoup.parse(table.toComponent().getInnerHtml()).select("i")).isEmpty();
     }

@@ -1,8 +1,8 @@
 package org.chancery.features.city.console.effects;
 
+import static org.chancery.console.portal.HtmlElements.anchor;
 import static org.chancery.console.portal.HtmlElements.element;
 import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.link;
 import static org.chancery.console.portal.HtmlElements.paragraph;
 import static org.chancery.console.portal.HtmlElements.section;
 import static org.chancery.console.portal.HtmlElements.text;
@@ -64,7 +64,7 @@ record CityEffectsController(
         page.add(section(
                 page.t("effects.how"),
                 paragraph(page.t("effects.how.text")),
-                paragraph(text(page.t("effects.check") + " "), link("verify", page.t("login.verify")))));
+                paragraph(text(page.t("effects.check") + " "), anchor("verify", page.t("login.verify")))));
     }
 
     private static Element summary(List<Effect> effects, HtmlPage page) {
@@ -99,7 +99,7 @@ record CityEffectsController(
                 "p",
                 "hint",
                 text(page.t("effects.closed", time.dateTime(effect.at(), page.locale())) + " "),
-                link("api/receipts/" + effect.leaf(), page.t("effects.receipt", effect.caseNumber()))
+                anchor("api/receipts/" + effect.leaf(), page.t("effects.receipt", effect.caseNumber()))
                         .attr("download", effect.caseNumber() + ".receipt")));
     }
 
