@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor.Role;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.BeanUtils;
+import org.springframework.web.bind.annotation.GetMapping;
 
 /** Covers the console and the installed features. */
 class NavigationMenuTest {
@@ -48,6 +49,15 @@ class NavigationMenuTest {
                 .map(JavaClass::reflect)
                 .forEach(view ->
                         views.put(view.getAnnotation(Route.class).value().replaceAll("/:\\w+\\?.*", ""), view));
+        CLASSES.stream()
+                .flatMap(type -> type.getMethods().stream())
+                .filter(method -> method.isAnnotatedWith(GetMapping.class))
+                .forEach(method -> Stream.of(
+                                method.getAnnotationOfType(GetMapping.class).value())
+                        .map(path -> path.substring(1))
+                        .filter(path -> PortalPaths.ROOTS.contains(path.split("/")[0]))
+                        .forEach(path -> views.put(path, method.getOwner().reflect())));
+
         for (NavigationItem item : ITEMS) {
             assertThat(views).containsKey(item.path());
             RolesAllowed admitted = views.get(item.path()).getAnnotation(RolesAllowed.class);

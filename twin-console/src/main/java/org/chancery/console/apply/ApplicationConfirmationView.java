@@ -60,7 +60,7 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
                 .ifPresent(limit -> add(paragraph("hint", t("applied.statutory", time.longDate(limit, getLocale())))));
         add(
                 new Paragraph(t("applied.action-needed")),
-                new Paragraph(PortalPaths.link("track", t("applied.track"))),
+                new Paragraph(PortalPaths.link(PortalPaths.TRACK, t("applied.track"))),
                 new Paragraph(new Anchor("notifications", t("notices.elsewhere"))));
         RouterLink follow = new RouterLink(t("applied.follow"), CaseView.class, number);
         follow.addClassNames("action", "primary");

@@ -298,7 +298,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
                 .findTrackingCode(CurrentUser.actor(), number)
                 .ifPresent(code -> box.add(
                         new KeyValueList().addItem(t("track.code"), Widgets.span("tracking-code", code)),
-                        new Paragraph(PortalPaths.link("track", t("applied.track")))));
+                        new Paragraph(PortalPaths.link(PortalPaths.TRACK, t("applied.track")))));
         return box;
     }
 

@@ -7,9 +7,10 @@ import java.util.List;
 public final class PortalPaths {
 
     public static final String HOME = "services";
+    public static final String TRACK = "track";
 
     /** The first segments of all its paths. Features add their pages below {@code check} and {@code transparency}. */
-    public static final List<String> ROOTS = List.of(HOME, "track", "check", "transparency");
+    public static final List<String> ROOTS = List.of(HOME, TRACK, "check", "transparency");
 
     private PortalPaths() {}
 

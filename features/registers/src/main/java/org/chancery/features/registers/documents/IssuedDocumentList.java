@@ -1,6 +1,5 @@
 package org.chancery.features.registers.documents;
 
-import org.chancery.console.shell.PortalPaths;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
@@ -36,7 +36,8 @@ class IssuedDocumentList extends UnorderedList {
         download.setAriaLabel(getTranslation("list.member", download.getText(), title));
         Div about = new Div(Widgets.span("issued-title", title));
         about.add(details);
-        about.add(PortalPaths.link(DocumentCheckController.PATH + "/" + document.code(), getTranslation("issued." + document.validity())));
+        about.add(PortalPaths.link(
+                DocumentCheckController.PATH + "/" + document.code(), getTranslation("issued." + document.validity())));
         add(new ListItem(about, Widgets.styled(download, "action", "primary")));
     }
 
