@@ -9,9 +9,10 @@ const RESERVED = ['applicant', 'caseNumber', 'organisation'];
 const TEXTS = ['textfield', 'textarea'];
 const CHOICE = ['radio', 'select'];
 const CHECKS = ['citizen-id', 'credit-code', 'company-name'];
+const ACCOUNT_VALUES = ['name', 'identifier', 'email'];
 
 export const OPTIONS = [...CHOICE, 'checklist', 'taglist'];
-export const VALUES = [...TEXTS, 'number', 'checkbox', 'datetime', ...OPTIONS, 'dynamiclist'];
+export const VALUES = [...TEXTS, 'number', 'checkbox', 'datetime', ...OPTIONS, 'filepicker', 'dynamiclist'];
 
 const nameOf = (property, language) => `${property === 'dateLabel' ? 'label' : property}-${language}`;
 
@@ -46,7 +47,7 @@ export class FormPanel {
       this.#section(this.t(`type.${field.type}`), [
         holds && this.#key(field),
         ...(holds || field.type === 'group' ? this.#words(field, labelOf(field)) : []),
-        ...(holds && field.type !== 'dynamiclist' ? this.#words(field, 'description') : []),
+        ...(holds && !['dynamiclist', 'filepicker'].includes(field.type) ? this.#words(field, 'description') : []),
         ...(field.type === 'text' ? this.#words(field, 'text') : []),
       ]),
       holds && this.#section(this.t('section.privacy'), this.#privacy(field)),
@@ -159,6 +160,12 @@ export class FormPanel {
             limit('minLength', true),
             limit('maxLength', true),
             this.#checked('pattern', validate.pattern, (pattern) => this.#set('validate', { pattern })),
+            ...['example', 'streets', 'district'].map((name) =>
+              this.#checked(name, properties[name], (value) => this.#set('properties', { [name]: value })),
+            ),
+            this.#choice('from-account', properties.fromAccount, ['', ...ACCOUNT_VALUES], (fromAccount) =>
+              this.#set('properties', { fromAccount }),
+            ),
           ]
         : []),
       ...(field.type === 'number'

@@ -21,13 +21,31 @@ const LIBRARY_MESSAGES = [
 ];
 // FormInputValidator.MAX_TEXT
 const MAX_TEXT = 4000;
+// Invalid input beyond this is not sent, because it could be huge.
+const MAX_INVALID_INPUT = 200_000;
+// What form-js holds in place of a field's files.
+const FILE_REFERENCE = 'files::';
 const WORDS = { Select: 'select', Search: 'search', 'Add new': 'add', 'No results': 'none' };
 const NUMBERED = /^Remove list item (\d+)$/;
 
 /** A form-js form in the user's language, styled by the page. */
 class ChanceryForm extends HTMLElement {
+  constructor() {
+    super();
+    this.addEventListener('keydown', (event) => {
+      const plainInput = event.target.matches(':is(.fjs-form-field-textfield, .fjs-form-field-number) input:not([list])');
+      if (event.key !== 'Enter' || event.isComposing || !plainInput || this.onlyRow === undefined) return;
+      event.preventDefault();
+      this.submit();
+    });
+  }
+
   /** @param {string} what JSON of {schema, data, texts, readOnly, place}; place: see TypedInput */
-  async show(what) {
+  show(what) {
+    this.ready = this.render(what);
+  }
+
+  async render(what) {
     const { schema, data, texts, readOnly, place } = JSON.parse(what);
     this.texts = texts;
     this.form?.destroy();
@@ -39,7 +57,10 @@ class ChanceryForm extends HTMLElement {
       additionalModules: [this.localValidation()],
     });
     this.words?.disconnect();
-    this.words = new MutationObserver(() => this.localiseWords());
+    this.words = new MutationObserver(() => {
+      this.localiseWords();
+      this.decorate();
+    });
     this.words.observe(this, { childList: true, subtree: true, characterData: true });
     const typed = new TypedInput(place, data ?? {});
     this.typed = typed;
@@ -57,18 +78,67 @@ class ChanceryForm extends HTMLElement {
     const note = document.createElement('p');
     note.className = 'hint';
     note.setAttribute('role', 'status');
-    note.textContent = this.texts.restored;
+    const hadFiles = JSON.stringify(this.typed.values).includes(`"${FILE_REFERENCE}`);
+    note.textContent = this.texts.restored + (hadFiles ? ` · ${this.texts['files-again']}` : '');
     this.prepend(note);
   }
 
   localValidation() {
-    const translate = (text) => this.translate(text);
-    const localise = (validator) => {
+    const localise = (validator, fields) => {
       const original = validator.validateFieldInstance.bind(validator);
-      validator.validateFieldInstance = (instance, value) => original(instance, value).map(translate);
+      validator.validateFieldInstance = (instance, value) =>
+        [...original(instance, value).map((text) => this.translate(text)), ...this.fileProblems(value)].map((text) =>
+          this.withExample(text, fields.get(instance.id).properties?.example),
+        );
     };
-    localise.$inject = ['validator'];
+    localise.$inject = ['validator', 'formFieldRegistry'];
     return { __init__: [localise] };
+  }
+
+  withExample(text, example) {
+    const template = example && this.texts['with-example'];
+    return template ? template.replace(/\{([01])}/g, (_, index) => [text, example][index]) : text;
+  }
+
+  files(value) {
+    return this.form.get('fileRegistry').getFiles(value);
+  }
+
+  fileProblems(value) {
+    const { accept, largest } = this.dataset;
+    const allowed = ({ name, type, size }) =>
+      size <= largest && accept.split(',').some((one) => one === type || name.toLowerCase().endsWith(one));
+    return !accept || this.files(value).every(allowed) ? [] : [this.texts.file];
+  }
+
+  /** Posts the files of the last submission, and returns the names of those that the server did not receive. */
+  async upload() {
+    const lost = [];
+    for (const file of this.submittedFiles) {
+      const headers = { 'Content-Type': 'application/octet-stream', 'X-Filename': encodeURIComponent(file.name) };
+      const response = await fetch(this.dataset.to, { method: 'POST', headers, body: file }).catch(() => undefined);
+      if (response?.status !== 204) lost.push(file.name);
+    }
+    return lost;
+  }
+
+  rows() {
+    return [...this.querySelectorAll('.fjs-layout-row:not(.fjs-layout-row *)')];
+  }
+
+  showOnlyRow(index) {
+    if (this.onlyRow !== undefined) this.querySelector(':scope > .hint')?.remove();
+    this.onlyRow = index;
+    this.decorate();
+  }
+
+  /** Sets what form-js has no option for. */
+  decorate() {
+    this.rows().forEach((row, index) => (row.hidden = index !== (this.onlyRow ?? index)));
+    for (const input of this.dataset.accept ? this.querySelectorAll('input[type=file]') : []) {
+      input.accept ||= this.dataset.accept;
+      input.parentElement.dataset.hint = this.dataset.fileHint;
+    }
   }
 
   translate(text) {
@@ -95,8 +165,9 @@ class ChanceryForm extends HTMLElement {
     }
   }
 
-  /** Validates the form and fires 'form-submit' with the data and the errors, in field order. */
-  submit() {
+  /** Validates the form and fires 'form-submit' with the data and the errors, in field order; see CaseForm.Submission. */
+  async submit(purpose = '') {
+    await this.ready;
     const { data, errors } = this.form.submit();
     const problems = [];
     for (const field of this.fields()) {
@@ -120,13 +191,27 @@ class ChanceryForm extends HTMLElement {
       }
     }
     problems.push(...this.tooLong(data));
-    // invalid input is not sent, because it could be huge
-    const sent = problems.length ? {} : data;
-    this.dispatchEvent(
-      new CustomEvent('form-submit', {
-        detail: { data: JSON.stringify(sent), problems: JSON.stringify(problems), attempt: this.typed.attempt },
-      }),
-    );
+    const values = this.withFileNames(data);
+    const submission = {
+      values: problems.length && JSON.stringify(values).length > MAX_INVALID_INPUT ? {} : values,
+      problems,
+      idempotencyKey: this.typed.attempt,
+      purpose,
+      emptyRows: this.rows().flatMap((row, index) => (row.querySelector('.fjs-form-field:not(.fjs-form-field-group)') ? [] : index)),
+      hasFiles: this.submittedFiles.length > 0,
+    };
+    if (!problems.length) this.typed.keep(this.form._getState().data); // stores the key even if nothing was typed
+    this.dispatchEvent(new CustomEvent('form-submit', { detail: JSON.stringify(submission) }));
+  }
+
+  /** Replaces each reference to files by their names, and remembers the files. */
+  withFileNames(data) {
+    this.submittedFiles = [];
+    return JSON.parse(JSON.stringify(data), (_, value) => {
+      const files = this.files(value);
+      this.submittedFiles.push(...files);
+      return files.length ? files.map(({ name }) => name).join(', ') : value;
+    });
   }
 
   /** The list whose entries have this field. */

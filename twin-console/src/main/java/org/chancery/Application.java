@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Import;
     ProcessAdminConfiguration.class,
     DocumentConfiguration.class,
     DemoCaseGenerator.class,
+    DemoExampleProvider.class,
     StartupReporter.class
 })
 @Push
@@ -39,6 +40,11 @@ import org.springframework.context.annotation.Import;
 @NpmPackage(value = "maplibre-gl", version = "6.17.0")
 @NpmPackage(value = "echarts", version = "6.1.0")
 @JsModule("./libraries/libraries.js")
+@NpmPackage(
+        value = "@fontsource-variable/noto-sans-sc",
+        version = "5.3.1",
+        assets = {"wght.css:typeface", "LICENSE:typeface", "files/*:typeface/files"})
+@StyleSheet("assets/typeface/wght.css")
 @StyleSheet(Lumo.STYLESHEET)
 @StyleSheet("console/tokens.css")
 @StyleSheet("console/icons.css")

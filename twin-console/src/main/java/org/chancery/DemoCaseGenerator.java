@@ -101,7 +101,7 @@ class DemoCaseGenerator {
 
     @EventListener(ApplicationReadyEvent.class)
     void start() {
-        if (engine.ledger().status().singleMachine()) {
+        if (engine.ledger().messaging().isEmpty()) {
             worker.start();
         }
     }

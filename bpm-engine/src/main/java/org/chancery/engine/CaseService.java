@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import static org.chancery.engine.Actor.Role.CLERK;
 import static org.chancery.engine.Actor.Role.APPLICANT;
 import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Permission.Check.PUBLIC;
@@ -36,6 +37,14 @@ public interface CaseService {
     @Permission(roles = APPLICANT, denial = "case.applicants-only")
     @Command(value = "cases.start", onRetry = "start")
     String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey);
+
+    /**
+     * Checks an application as {@link #start} does, without submitting it.
+     *
+     * @throws EngineException.InvalidInput with every problem
+     */
+    @Permission(roles = {APPLICANT, CLERK})
+    void validate(Actor actor, String service, Map<String, Object> form);
 
     /**
      * Lists the cases visible to the user, newest first. {@code query} matches the number or title; an empty query

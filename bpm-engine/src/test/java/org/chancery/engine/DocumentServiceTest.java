@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests document permissions, records and erasure. The four nested suites share one gated node. */
+/** Tests document permissions, records and erasure. The nested suites share one gated node. */
 @EachDatabase
 class DocumentServiceTest {
 
@@ -25,6 +25,13 @@ class DocumentServiceTest {
     @Nested
     class Drafts extends TaskDraftChecks {
         Drafts() {
+            super(shared);
+        }
+    }
+
+    @Nested
+    class ApplicationDrafts extends ApplicationDraftChecks {
+        ApplicationDrafts() {
             super(shared);
         }
     }

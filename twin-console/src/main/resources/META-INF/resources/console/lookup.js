@@ -1,4 +1,5 @@
 // Offers choices for form fields with a `lookup`, and copies the chosen entry into the fields of its `prefill`.
+// An address field offers the `streets` of its `district`.
 // FormLookupConnector answers the requests.
 (() => {
   if (window.chanceryLookup) return;
@@ -6,21 +7,26 @@
   /** The lookup field that each form last asked about, and whether the user has changed it. */
   const requests = new WeakMap();
 
+  const sourceOf = ({ properties }) => (properties?.lookup ?? properties?.streets)?.trim();
+
+  /** The start of the keys that a field can take. The user neither sees nor types it. */
+  const scopeOf = (host, { properties }) => (properties.district ? `${host.form._getState().data[properties.district]}/` : '');
+
   function ask({ type, target: input }) {
     const host = input.closest?.('chancery-form');
     if (!host?.form || input.readOnly) return;
-    const field = host.fields().find(({ id, properties }) => properties?.lookup && new RegExp(`-${CSS.escape(id)}(_\\d+)*$`).test(input.id));
+    const field = host.fields().find((one) => sourceOf(one) && new RegExp(`-${CSS.escape(one.id)}(_\\d+)*$`).test(input.id));
     if (!field) return;
     const earlier = requests.get(host);
     requests.set(host, { input, field, typed: type === 'input' || (earlier?.input === input && earlier.typed) });
-    const detail = { source: field.properties.lookup.trim(), text: input.value };
+    const detail = { source: sourceOf(field), text: scopeOf(host, field) + input.value };
     host.dispatchEvent(new CustomEvent('form-lookup', { detail }));
   }
 
-  function offer(host, input, choices) {
+  function offer(host, { input, field }, choices) {
     const list = host.querySelector(':scope > datalist') ?? host.appendChild(document.createElement('datalist'));
     list.id = `choices-${input.id}`;
-    list.replaceChildren(...choices.map(({ key, description }) => new Option(description, key)));
+    list.replaceChildren(...choices.map(({ key, description }) => new Option(description, key.slice(scopeOf(host, field).length))));
     input.setAttribute('list', list.id);
     input.autocomplete = 'off';
   }
@@ -38,8 +44,9 @@
   window.chanceryLookup = (host, answer) => {
     const { source, text, choices } = JSON.parse(answer);
     const request = requests.get(host);
-    if (!host.form || request?.input.value !== text || request.field.properties.lookup.trim() !== source) return;
-    offer(host, request.input, choices);
+    if (!host.form || !request || sourceOf(request.field) !== source) return;
+    if (scopeOf(host, request.field) + request.input.value !== text) return;
+    offer(host, request, choices);
     const chosen = choices.find(({ key }) => key === text.trim());
     if (chosen && request.typed && request.field.properties.prefill) prefill(host, request.field, chosen.columns);
     request.typed = false;

@@ -83,38 +83,55 @@ class BusinessRegistrationBrowserIT {
         FormJsPage form = new FormJsPage(founder);
         form.submit();
         assertThat(founder.locator(".error-summary")).containsText("企业名称：请填写此项");
+
+        fillCompany(form, COMPANY).submit();
         assertThat(founder.locator(".error-summary")).containsText("身份号码：请填写此项");
 
-        fill(form, "650102199003074517"); // wrong check digit
-        form.submit();
+        fillPeople(form, "650102199003074517").submit(); // wrong check digit
         assertThat(founder.locator(".error-summary")).containsText("校验");
         assertThat(founder.locator(".error-summary li")).hasCount(1);
 
-        form.text("legalRepId", "650102199003074516").submitUntil(founder.locator(".confirmation"));
+        fillRest(form.text("legalRepId", "650102199003074516").next()).submitUntil(founder.locator(".confirmation"));
         founder.waitForURL("**/applied/**");
         number = founder.locator(".confirmation .case-number").textContent();
         assertThat(number).isNotBlank();
         assertThat(founder.locator(".lead")).containsText("之前答复您");
     }
 
-    static void fill(FormJsPage form, String legalRepId) {
-        form.texts(Map.of(
-                "companyName", COMPANY,
-                "registeredCapital", "1000000.00",
-                "address", "示范路88号",
+    /** Fills in the whole application, up to the review. */
+    static FormJsPage fill(FormJsPage form, String company) {
+        return fillRest(fillPeople(fillCompany(form, company), "650102199003074516").next());
+    }
+
+    /** Completes the steps before the one about people. */
+    static FormJsPage fillCompany(FormJsPage form, String company) {
+        return form.text("companyName", company)
+                .choose("companyType", "有限责任公司")
+                .text("registeredCapital", "1000000.00")
+                .next()
+                .tick("软件开发")
+                .next()
+                .choose("division", "乌鲁木齐市天山区")
+                .text("address", "示范路88号")
+                .next();
+    }
+
+    static FormJsPage fillPeople(FormJsPage form, String legalRepId) {
+        return form.texts(Map.of(
                 "legalRepName", "陈思远",
                 "legalRepId", legalRepId,
-                "agentName", "陈思远",
                 "agentId", "650102199003074516",
                 "agentPhone", "13800000000"));
-        form.texts(Map.of("shareholderName", "陈思远", "shareholderId", "650102199003074516", "shareholderShare", "100"));
-        form.text("staffExpected", "12");
-        form.choose("companyType", "有限责任公司")
-                .choose("capitalCurrency", "人民币")
-                .choose("division", "乌鲁木齐市天山区")
+    }
+
+    /** Completes the steps after the one about people. */
+    static FormJsPage fillRest(FormJsPage form) {
+        return form.texts(Map.of("shareholderName", "陈思远", "shareholderId", "650102199003074516", "shareholderShare", "100"))
+                .next()
+                .tick("小规模纳税人")
+                .text("staffExpected", "12")
                 .choose("bankChoice", "中国工商银行")
-                .tick("软件开发")
-                .tick("小规模纳税人");
+                .next();
     }
 
     private void grantAndCheckLiveUpdate() {
@@ -291,8 +308,7 @@ class BusinessRegistrationBrowserIT {
         Page founder = console.openAs("founder");
         founder.navigate("apply/form/est");
         FormJsPage form = new FormJsPage(founder);
-        fill(form, "650102199003074516");
-        form.text("companyName", "乌鲁木齐白桦软件有限公司");
+        fill(form, "乌鲁木齐白桦软件有限公司");
         LedgerNode quorum = console.bean(LedgerNode.class);
         quorum.stop("voter-2");
         quorum.stop("voter-3");

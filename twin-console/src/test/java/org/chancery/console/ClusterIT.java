@@ -101,9 +101,10 @@ class ClusterIT {
     /** One leader failure covers two cases: a user typing on the leader, and another submitting on a standby. */
     private void checkFailoverKeepsInputWithoutErrors() throws Exception {
         leadership.moveTo(1); // the node that the load balancer routes to first
-        Page atLeader = fillApplication(console);
-        Page atStandby = fillApplication(second);
-        FormJsPage sent = new FormJsPage(atStandby).text("companyName", "乌鲁木齐红柳软件有限公司");
+        Page atLeader = fillApplication(console, "乌鲁木齐云杉软件有限公司");
+        Page atStandby = fillApplication(second, "乌鲁木齐红柳软件有限公司");
+        FormJsPage sent = new FormJsPage(atStandby);
+        atLeader.getByLabel("修改：住所").click();
         new FormJsPage(atLeader).text("address", UNFINISHED);
         atLeader.waitForFunction( // form-js reports a text change after a 0.3 s debounce
                 "text => Object.values(sessionStorage).some(kept => kept.includes(text))", UNFINISHED);
@@ -129,17 +130,17 @@ class ClusterIT {
         awaitFormRestored(atLeader);
         System.out.printf("ClusterIT: the page was back within %.1f s%n", (System.nanoTime() - killed) / 1e9);
         screenshot(atLeader, "failover-2-back");
-        new FormJsPage(atLeader).submit();
+        new FormJsPage(atLeader).review().submit();
         awaitSubmitted(atLeader);
         screenshot(atLeader, "failover-3-filed");
     }
 
     /** Returns a page with the founder's application ready to submit and the error observer installed. */
-    private static Page fillApplication(ConsoleFixture at) {
+    private static Page fillApplication(ConsoleFixture at, String company) {
         Page founder = at.openAs("founder");
         founder.addInitScript(ERROR_OBSERVER);
         founder.navigate("apply/form/est");
-        BusinessRegistrationBrowserIT.fill(new FormJsPage(founder), "650102199003074516");
+        BusinessRegistrationBrowserIT.fill(new FormJsPage(founder), company);
         founder.evaluate("window.before = true");
         return founder;
     }
@@ -149,7 +150,7 @@ class ClusterIT {
                 "() => !window.before && document.querySelector('chancery-form form')",
                 null,
                 new Page.WaitForFunctionOptions().setTimeout(FAILOVER_TIMEOUT.toMillis()));
-        assertThat(founder).hasURL(console.address() + "apply/form/est");
+        assertThat(founder).hasURL(console.address() + "apply/form/est?step=3");
         assertThat(founder.locator("chancery-form > .hint")).containsText("已恢复");
         assertThat(founder.locator(".who-name")).hasText("陈思远");
         assertThat(founder.locator("input[id*=c-companyName]")).hasValue("乌鲁木齐云杉软件有限公司");
@@ -172,6 +173,7 @@ class ClusterIT {
         cluster.awaitNode(1);
         List<Integer> standbys = leadership.standbys();
         String task = "/task/" + awaitFreeTask(standbys.getFirst());
+        assertThat(cluster.readOutput("cluster")).doesNotContain("example cases");
 
         HttpResponse<String> claimed = sendWithRetry(post(standbys.getFirst(), "registrar", task + "/claim", "{}"));
         String entry = claimed.headers()

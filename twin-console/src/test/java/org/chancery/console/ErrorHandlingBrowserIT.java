@@ -106,8 +106,8 @@ class ErrorHandlingBrowserIT {
         Page founder = console.openAs("founder");
         founder.navigate("apply/form/est");
         FormJsPage form = new FormJsPage(founder);
-        BusinessRegistrationBrowserIT.fill(form, "650102199003074517");
-        form.text("companyName", COMPANY + "三").submit();
+        BusinessRegistrationBrowserIT.fillCompany(form, COMPANY + "三");
+        BusinessRegistrationBrowserIT.fillPeople(form, "650102199003074517").submit();
         assertThat(founder.locator(".error-summary")).containsText("校验");
         Locator field = founder.locator("input[id*=c-legalRepId]");
         assertThat(founder.locator(".error-summary")).isFocused();
@@ -116,7 +116,8 @@ class ErrorHandlingBrowserIT {
         assertThat(field).hasAttribute("aria-invalid", "true");
         assertThat(founder.locator(".fjs-form-field-error")).hasCount(1);
 
-        form.text("legalRepId", "650102199003074516").submitUntil(founder.locator(".confirmation"));
+        form.text("legalRepId", "650102199003074516").next();
+        BusinessRegistrationBrowserIT.fillRest(form).submitUntil(founder.locator(".confirmation"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.chancery.console;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.Map;
@@ -11,7 +13,8 @@ final class FormJsPage {
 
     FormJsPage(Page page) {
         this.page = page;
-        page.locator(".form-panel chancery-form form").waitFor();
+        page.locator(".form-panel chancery-form form")
+                .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
     }
 
     FormJsPage text(String key, String value) {
@@ -41,6 +44,22 @@ final class FormJsPage {
                 .getByText(label, new Locator.GetByTextOptions().setExact(true))
                 .last()
                 .click();
+        return this;
+    }
+
+    /** Continues to the next step of an application. */
+    FormJsPage next() {
+        String step = page.locator(".step-head .caption").textContent();
+        submit();
+        assertThat(page.locator(".step-head .caption")).not().hasText(step);
+        return this;
+    }
+
+    /** Continues through steps that are filled in, up to the review. */
+    FormJsPage review() {
+        while (page.locator(".answers section").count() == 0) {
+            next();
+        }
         return this;
     }
 

@@ -190,7 +190,7 @@ class PortalIT {
             HttpResponse<String> response = send(request(path));
             Document document = Jsoup.parse(response.body());
             int bytes = response.body().getBytes(StandardCharsets.UTF_8).length;
-            for (String file : document.select("link").eachAttr("href")) {
+            for (String file : document.select("link").eachAttr("href")) { // with the typeface's stylesheet
                 HttpResponse<String> linked = send(request(file));
                 assertThat(linked.statusCode()).as(file).isEqualTo(200);
                 bytes += linked.body().getBytes(StandardCharsets.UTF_8).length;

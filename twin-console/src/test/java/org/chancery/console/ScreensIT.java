@@ -256,7 +256,7 @@ class ScreensIT {
         page.reload();
         FormJsPage form = new FormJsPage(page);
         assertThat(page.locator("chancery-form > .hint")).hasCount(0); // nothing was typed, so nothing is restored
-        form.text("legalRepId", "650102199003074517").submit();
+        form.text("registeredCapital", "100,000").submit();
         page.locator(".error-summary").waitFor();
         screens.check(page, "apply-wrong", language);
         page.navigate("cases");

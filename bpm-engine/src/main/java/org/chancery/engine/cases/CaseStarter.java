@@ -124,6 +124,10 @@ public final class CaseStarter {
         }
     }
 
+    void validate(String service, Map<String, Object> entered) {
+        input.validate(startForm(models.requireLatestActive(service)), entered);
+    }
+
     /** Finds the case if a concurrent identical call has created it. */
     private Optional<String> findConcurrentDuplicate(IdempotencyKey requestKey, Map<String, Object> entered) {
         try {

@@ -68,6 +68,11 @@ public final class DefaultCaseService implements CaseService {
     }
 
     @Override
+    public void validate(Actor actor, String service, Map<String, Object> form) {
+        starter.validate(service, form);
+    }
+
+    @Override
     public List<Summary> list(Actor actor, String query, int offset, int limit) {
         return transactions.run(connection -> {
             CaseRepository cases = new CaseRepository(connection);

@@ -58,6 +58,11 @@ public final class DefaultDocumentService implements DocumentService {
         this.statuses = new InternalStatusStore(context, commentLimiter);
     }
 
+    /** Returns a service for application drafts, which count against the same quota as those of tasks. */
+    public DefaultApplicationDraftService applicationDrafts() {
+        return new DefaultApplicationDraftService(context, drafts.rateLimiter());
+    }
+
     @Override
     public Optional<Draft> findDraft(Actor actor, String taskId) {
         return drafts.find(actor, taskId);

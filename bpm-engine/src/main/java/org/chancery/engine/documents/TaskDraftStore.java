@@ -43,10 +43,10 @@ record TaskDraftStore(
         DocumentContext context, UserTaskService tasks, DeploymentResourceCache files, WriteRateLimiter rateLimiter) {
 
     /** Enough for four lists of maximum length. */
-    private static final int MAX_JSON_BYTES = 4 * FormInputValidator.MAX_LIST_LENGTH * 3;
+    static final int MAX_JSON_BYTES = 4 * FormInputValidator.MAX_LIST_LENGTH * 3;
 
     /** Bytes that count as one save for rate limiting. */
-    private static final int BYTES_PER_PERMIT = 4096;
+    static final int BYTES_PER_PERMIT = 4096;
 
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
@@ -205,7 +205,7 @@ record TaskDraftStore(
         return "draft " + taskId + " " + person + " " + field;
     }
 
-    private static byte[] toJson(Object value) {
+    static byte[] toJson(Object value) {
         try {
             return JSON.writeValueAsBytes(value);
         } catch (IOException e) { // not chained, because its message may quote user input

@@ -297,6 +297,7 @@ public record FormSchema(String id, List<FormField> fields) {
     private static FormField.Kind parseKind(String type, JsonNode component) throws MalformedException {
         return switch (type) {
             case "textfield", "textarea" -> FormField.Kind.TEXT;
+            case "filepicker" -> FormField.Kind.TEXT; // the names of the files, which are attached as documents
             case "number" -> FormField.Kind.NUMBER;
             case "checkbox" -> FormField.Kind.BOOLEAN;
             case "radio", "select" -> FormField.Kind.CHOICE;

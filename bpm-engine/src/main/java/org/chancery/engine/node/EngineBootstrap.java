@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import org.chancery.engine.ApplicationDraftService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -400,6 +401,9 @@ public final class EngineBootstrap {
         c.services().register(OrganisationService.class, organisation);
         c.services().register(InboxService.class, inboxes, CrossShardInboxService.class);
         c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
+        var applicationDrafts = documents.applicationDrafts();
+        c.services().register(ApplicationDraftService.class, applicationDrafts);
+        c.leaderTasks().add(applicationDrafts::eraseExpired);
         c.services().register(SlaService.class, sla, CrossShardSlaService.class);
         c.services().register(LoginService.class, logins, CrossShardLoginService.class);
         var accounts = new DefaultAccountService(transactions, keys, organisation, c.clock());

@@ -1,5 +1,13 @@
 package org.chancery.console.apply;
 
+import com.vaadin.flow.router.QueryParameters;
+import org.chancery.engine.EngineException;
+import java.util.Optional;
+import com.vaadin.flow.router.Location;
+import org.chancery.engine.ApplicationDraftService;
+import org.chancery.console.cases.CaseListView;
+import org.chancery.console.shell.MessageBanner;
+import static org.chancery.console.shell.UnsentInputStorage.STEP_PARAMETER;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.H1;
@@ -25,12 +33,15 @@ import org.chancery.engine.ModelService;
  */
 @Route("apply/form")
 @RolesAllowed("APPLICANT")
-public class ApplicationFormView extends AbstractConsoleView implements HasUrlParameter<String> {
+public class ApplicationFormView extends AbstractConsoleView implements HasUrlParameter<String>, ApplicationWizard.Host {
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
     private final transient ErrorMessages errors;
-    private FormPanel form;
+    private transient ModelService.Service service;
+    private transient ApplicationSteps steps;
+    private transient Location location;
+    private ApplicationWizard form;
 
     public ApplicationFormView(Engine engine, ModelTextCache texts, ErrorMessages errors) {
         super("apply.title");
@@ -41,28 +52,89 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
 
     @Override
     public void setParameter(BeforeEvent event, String key) {
-        ModelService.Service service = engine.models().services().stream()
+        QueryParameters parameters = event.getLocation().getQueryParameters();
+        Location anyStep = new Location(event.getLocation().getPath(), parameters.excluding(STEP_PARAMETER));
+        if (location == null || !location.getPathWithQueryParameters().equals(anyStep.getPathWithQueryParameters())) {
+            open(key);
+            location = anyStep;
+        }
+        form.showStep(parameters
+                .getSingleParameter(STEP_PARAMETER)
+                .filter(step -> step.matches("\\d{1,3}"))
+                .map(step -> Integer.parseInt(step) - 1)
+                .orElse(0));
+    }
+
+    private void open(String key) {
+        service = engine.models().services().stream()
                 .filter(offered -> offered.key().equals(key))
                 .findFirst()
                 .orElseThrow(NotFoundException::new);
         String title = ModelTextCache.localize(service.titles(), getLocale());
         setPageTitle(title);
+        steps = new ApplicationSteps(
+                engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
+        Optional<ApplicationDraftService.Draft> draft = findDraft();
+        Map<String, Object> values = steps.prefill(CurrentUser.get().account());
+        draft.ifPresent(saved -> values.putAll(saved.values()));
+        form = new ApplicationWizard(errors, steps, values, texts.get(service.definitionId(), getLocale()), this);
+        form.connectTo(engine.documents());
+        form.offerSaving();
+        form.offerExample(key);
         removeAll();
-        Anchor back = Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back");
-        add(back, new H1(title), Widgets.hint(t("apply.lead")));
-        form = new FormPanel(
-                        errors,
-                        engine.models().form(service.definitionId(), service.startForm()),
-                        Map.of(),
-                        texts.get(service.definitionId(), getLocale()),
-                        t("apply.send"),
-                        values -> submit(service, values))
-                .markIdempotent(); // every submission carries the same idempotency key
-        add(form);
+        add(Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back"), new H1(title));
+        draft.ifPresent(saved -> add(Widgets.hint(t("apply.resumed"))));
+        add(form, Widgets.hint(t("apply.lead")));
     }
 
-    private void submit(ModelService.Service service, Map<String, Object> values) {
+    @Override
+    public void navigateTo(int step) {
+        UI.getCurrent()
+                .navigate(
+                        location.getPath(),
+                        location.getQueryParameters().merging(STEP_PARAMETER, String.valueOf(step + 1)));
+    }
+
+    @Override
+    public void validate(Map<String, Object> values) {
+        engine.cases().validate(CurrentUser.actor(), service.key(), values);
+    }
+
+    @Override
+    public void submit(Map<String, Object> values) {
         String number = engine.cases().start(CurrentUser.actor(), service.key(), values, form.idempotencyKey());
-        UI.getCurrent().navigate(ApplicationConfirmationView.class, number);
+        deleteDraft();
+        form.attachFiles(number, failures -> UI.getCurrent()
+                .navigate(ApplicationConfirmationView.class, number)
+                .filter(confirmation -> !failures.isEmpty())
+                .ifPresent(confirmation -> confirmation.addComponentAsFirst(MessageBanner.problem(
+                        t("apply.files-failed"),
+                        String.join(" ", failures),
+                        new Anchor("case/" + number + "?tab=documents", t("apply.files-retry"))))));
+    }
+
+    /** Files are not saved, so neither are their names. */
+    @Override
+    public void saveDraft(Map<String, Object> values) {
+        drafts().save(CurrentUser.actor(), service.key(), steps.withoutFiles(values));
+        UI.getCurrent().navigate(CaseListView.class);
+    }
+
+    private void deleteDraft() {
+        try {
+            findDraft().ifPresent(draft -> drafts().delete(CurrentUser.actor(), service.key()));
+        } catch (EngineException unavailable) {
+            // The application was received. The applicant can delete the draft, and it expires in any case.
+        }
+    }
+
+    private Optional<ApplicationDraftService.Draft> findDraft() {
+        return drafts().list(CurrentUser.actor()).stream()
+                .filter(draft -> draft.service().equals(service.key()))
+                .findFirst();
+    }
+
+    private ApplicationDraftService drafts() {
+        return engine.service(ApplicationDraftService.class);
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.console.cases;
 
+import org.chancery.console.shell.ErrorMessages;
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
@@ -44,7 +45,7 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private String query = "";
     private int page;
 
-    public CaseListView(Engine engine, ShardRegistry shards, DateTimeFormats time, UiChangeBroadcaster live) {
+    public CaseListView(Engine engine, ShardRegistry shards, DateTimeFormats time, ErrorMessages errors, UiChangeBroadcaster live) {
         super(CurrentUser.actor().hasRole(Role.APPLICANT) ? "cases.mine" : "cases.title");
         this.engine = engine;
         this.time = time;
@@ -57,6 +58,9 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         bar.getElement().setAttribute("data-key", "search");
         bar.getElement().setAttribute("role", "search");
         add(new H1(t(applicant ? "cases.mine" : "cases.title")), bar, new UnavailableShardsBanner(shards, live), list);
+        if (applicant) {
+            addComponentAtIndex(1, new ApplicationDraftList(engine, time, errors));
+        }
         live.subscribe(this, this::refresh);
     }
 

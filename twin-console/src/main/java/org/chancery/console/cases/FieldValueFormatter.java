@@ -29,7 +29,8 @@ public record FieldValueFormatter(Map<String, String> texts, Function<String, St
 
     private static final Pattern THOUSANDS = Pattern.compile("(?<=\\d)(?=(\\d{3})+$)");
 
-    Div render(String field, String value) {
+    /** Renders any value; a list is given as JSON. */
+    public Div render(String field, String value) {
         Div container = new Div();
         if (value.startsWith("[") && value.endsWith("]")) {
             try {

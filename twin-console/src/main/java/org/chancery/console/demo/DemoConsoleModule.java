@@ -1,5 +1,9 @@
 package org.chancery.console.demo;
 
+import org.chancery.console.security.DemoAccounts;
+import com.vaadin.flow.server.VaadinRequest;
+import org.chancery.console.shell.UserPreferences;
+import org.chancery.engine.Engine;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
@@ -13,14 +17,21 @@ import org.chancery.engine.Actor;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
 
-/** Adds the persona switch, and the progress of the example cases, to the header. */
+/** Adds the persona switch, and the progress of the example cases, to the header, and shows the tour. */
 @Configuration(proxyBeanMethods = false)
 @Profile("demo")
-record DemoConsoleModule(DemoProgress progress, UiChangeBroadcaster live) implements ConsoleModule {
+record DemoConsoleModule(Engine engine, DemoProgress progress, UiChangeBroadcaster live) implements ConsoleModule {
 
     @Override
     public List<Component> headerItems(Actor user) {
         return progress.percent() < 100 ? List.of(personaSwitch(), progressChip()) : List.of(personaSwitch());
+    }
+
+    @Override
+    public List<Component> banners() {
+        return UserPreferences.cookie(VaadinRequest.getCurrent(), DemoAccounts.TOUR_COOKIE).stream()
+                .<Component>map(caseNumber -> new DemoTourBanner(engine, live, caseNumber))
+                .toList();
     }
 
     /** The list is created when it is first opened, so that it does not weigh on every page. */
@@ -35,7 +46,7 @@ record DemoConsoleModule(DemoProgress progress, UiChangeBroadcaster live) implem
         Element details = new Element("details").appendChild(summary);
         details.addEventListener("toggle", opened -> {
             if (details.getChildCount() == 1) {
-                details.appendChild(new DemoPersonaForm(control).getElement());
+                details.appendChild(DemoPersonaForm.list(control, DemoAccounts.ALL).getElement());
             }
         });
         control.getElement().appendChild(details);

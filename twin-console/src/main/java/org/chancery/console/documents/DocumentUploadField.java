@@ -1,5 +1,7 @@
 package org.chancery.console.documents;
 
+import org.chancery.console.shell.FileUploadHandler;
+import com.vaadin.flow.server.VaadinSession;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasComponents;
@@ -40,24 +42,17 @@ class DocumentUploadField extends Component implements HasComponents {
             DataSubjectSelector subjects,
             Consumer<Optional<EngineException>> onResult) {
         DocumentPolicy rules = documents.policy();
-        List<Type> types = rules.types().stream().sorted().toList();
         NativeLabel label = new NativeLabel(getTranslation("papers.attach.label"));
         label.setFor(ID);
-        Paragraph hint = new Paragraph(getTranslation(
-                "papers.attach.hint",
-                types.stream().map(Type::name).collect(Collectors.joining(", ")),
-                rules.maxBytes() / 1024));
+        Paragraph hint = new Paragraph(FileUploadHandler.hint(this, rules));
         hint.setId(ID + "-hint");
         hint.addClassName("hint");
         add(subjects, label, hint);
-        String accepted = types.stream()
-                .map(type -> type.mediaType() + ",." + type.extension())
-                .collect(Collectors.joining(","));
         getElement()
                 .appendChild(new Element("input")
                         .setAttribute("type", "file")
                         .setAttribute("id", ID)
-                        .setAttribute("accept", accepted)
+                        .setAttribute("accept", FileUploadHandler.acceptedTypes(rules))
                         .setAttribute("aria-describedby", ID + "-hint"));
         NativeButton send = Widgets.styled(new NativeButton(getTranslation("papers.attach")), "action");
         Span state = new Span();
@@ -71,29 +66,15 @@ class DocumentUploadField extends Component implements HasComponents {
                 .setAttribute("data-to", uploadHandler(documents, number, onResult));
     }
 
-    /** The handler's URL is private to the session and works only while the element is displayed. */
-    private ElementRequestHandler uploadHandler(
+    private FileUploadHandler uploadHandler(
             DocumentService documents, String number, Consumer<Optional<EngineException>> onResult) {
-        return (request, response, session, owner) -> {
-            if (!request.getMethod().equals("POST")) {
-                response.setStatus(HttpStatus.METHOD_NOT_ALLOWED.value());
-                return;
-            }
-            // ignore the declared length; one byte over the limit is enough for the engine to reject it
-            byte[] content =
-                    request.getInputStream().readNBytes(documents.policy().maxBytes() + 1);
-            String name = header(request, "X-Filename");
+        return new FileUploadHandler(documents.policy().maxBytes(), file -> {
             // the selection is sent with the file, as the latest checkbox update may not have arrived
-            Set<String> about = header(request, "X-About").lines().collect(Collectors.toSet());
-            Optional<EngineException> error = ActionFeedback.catchError(
-                    () -> documents.attachAbout(CurrentUser.actor(), number, name, content, about));
-            session.access(() -> getUI().ifPresent(ui -> ui.access(() -> onResult.accept(error))));
-            response.setStatus(HttpStatus.NO_CONTENT.value());
-        };
-    }
-
-    private static String header(VaadinRequest request, String name) {
-        return URLDecoder.decode(Objects.requireNonNullElse(request.getHeader(name), ""), StandardCharsets.UTF_8);
+            Optional<EngineException> error = ActionFeedback.catchError(() ->
+                    documents.attachAbout(CurrentUser.actor(), number, file.name(), file.content(), file.about()));
+            VaadinSession.getCurrent()
+                    .access(() -> getUI().ifPresent(ui -> ui.access(() -> onResult.accept(error))));
+        });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.chancery.console.form;
 
+import java.util.Set;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Tag;
 import com.vaadin.flow.component.UI;
@@ -39,7 +40,10 @@ public class CaseForm extends Component {
             "add",
             "remove",
             "none",
-            "restored");
+            "restored",
+            "files-again",
+            "file",
+            "with-example");
 
     private String currentSchema = "{}";
     private String storageKey = "";
@@ -55,9 +59,19 @@ public class CaseForm extends Component {
     /**
      * The submitted values and the browser's validation errors.
      *
+     * @param values empty if they are invalid and too long to send
      * @param idempotencyKey the same for every submission of the same input, even across page reloads
+     * @param purpose as passed to {@link #submit(String)}
+     * @param emptyRows the indexes of the top-level rows whose fields are all hidden by conditions
+     * @param hasFiles whether the user has chosen files; the values contain their names
      */
-    public record Submission(Map<String, Object> values, List<Problem> problems, String idempotencyKey) {}
+    public record Submission(
+            Map<String, Object> values,
+            List<Problem> problems,
+            String idempotencyKey,
+            String purpose,
+            Set<Integer> emptyRows,
+            boolean hasFiles) {}
 
     /**
      * @param schema the form-js schema
@@ -72,9 +86,7 @@ public class CaseForm extends Component {
         ObjectNode messages = state.putObject("texts");
         MESSAGE_KEYS.forEach(key -> messages.put(key, getTranslation("form." + key)));
         state.put("readOnly", readOnly);
-        getElement()
-                .getNode()
-                .runWhenAttached(ui -> ui.beforeClientResponse(this, context -> send(ui, schema, state, readOnly)));
+        afterShow(() -> send(getUI().orElseThrow(), schema, state, readOnly));
     }
 
     /** Runs just before the response, when the page's URL is certain to be this form's. */
@@ -87,22 +99,30 @@ public class CaseForm extends Component {
     }
 
     /** Clears the input stored in the browser after a successful submission. */
-    void clearStoredInput(UI ui) {
+    public void clearStoredInput(UI ui) {
         UnsentInputStorage.remove(ui, storageKey);
     }
 
     /** Requests the values from the browser; they are delivered to the {@link #onSubmit} listener. */
-    public void submit() {
-        getElement().callJsFunction("submit");
+    public void submit(String purpose) {
+        afterShow(() -> getElement().callJsFunction("submit", purpose));
+    }
+
+    /** Shows only one top-level row, or none if there is no row with this index. The others keep their input. */
+    public void showOnlyRow(int index) {
+        afterShow(() -> getElement().callJsFunction("showOnlyRow", index));
+    }
+
+    /** Calls reach the browser in the order of this method's calls. */
+    private void afterShow(Runnable call) {
+        getElement().getNode().runWhenAttached(ui -> ui.beforeClientResponse(this, context -> call.run()));
     }
 
     public void onSubmit(Consumer<Submission> listener) {
         getElement()
                 .addEventListener(
                         "form-submit", event -> listener.accept(parseSubmission(event, JSON.readTree(currentSchema))))
-                .addEventData("event.detail.data")
-                .addEventData("event.detail.problems")
-                .addEventData("event.detail.attempt");
+                .addEventData("event.detail");
     }
 
     /** Shows problems beside their fields. */
@@ -110,26 +130,22 @@ public class CaseForm extends Component {
         ObjectNode byField = JSON.createObjectNode();
         problems.forEach(problem ->
                 byField.withArray("/" + escapePointer(problem.field())).add(problem.text()));
-        getElement().callJsFunction("mark", byField.toString());
+        afterShow(() -> getElement().callJsFunction("mark", byField.toString()));
     }
 
     public void focusField(String key) {
         getElement().callJsFunction("focusField", key);
     }
 
-    /** Returns a field's label by key, for summaries of server-side errors. */
-    static String label(String schema, String key, Map<String, String> texts) {
-        return FormSchemaLocalizer.label(JSON.readTree(schema), key, texts);
-    }
-
     private static Submission parseSubmission(DomEvent event, JsonNode schema) {
-        JsonNode detail = event.getEventData();
-        Map<String, Object> values =
-                JSON.readValue(detail.get("event.detail.data").asString(), new TypeReference<>() {});
-        List<Problem> problems =
-                JSON.readValue(detail.get("event.detail.problems").asString(), new TypeReference<>() {});
-        String idempotencyKey = detail.get("event.detail.attempt").asString();
-        return new Submission(EmptyListNormalizer.normalize(schema, values), problems, idempotencyKey);
+        Submission sent = JSON.readValue(event.getEventData().get("event.detail").asString(), Submission.class);
+        return new Submission(
+                EmptyListNormalizer.normalize(schema, sent.values()),
+                sent.problems(),
+                sent.idempotencyKey(),
+                sent.purpose(),
+                sent.emptyRows(),
+                sent.hasFiles());
     }
 
     /** Escapes a JSON Pointer token (RFC 6901 §3). */

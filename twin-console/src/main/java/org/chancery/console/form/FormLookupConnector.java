@@ -1,5 +1,6 @@
 package org.chancery.console.form;
 
+import java.util.stream.Stream;
 import com.vaadin.flow.dom.Element;
 import com.vaadin.flow.server.VaadinServlet;
 import java.util.List;
@@ -32,24 +33,27 @@ final class FormLookupConnector {
     private static void answer(Element form, JsonNode request) {
         String source = request.path(SOURCE).asString("");
         String text = request.path(TEXT).asString("");
-        List<Map<String, Object>> choices =
-                source.length() + text.length() > MAX_LENGTH ? List.of() : suggest(source, text);
+        List<SuggestionProvider.Suggestion> choices = suggest(source, text);
         form.executeJs(
                 "window.chanceryLookup(this, $0)",
                 JsonMapper.shared().writeValueAsString(Map.of("source", source, "text", text, "choices", choices)));
     }
 
-    private static List<Map<String, Object>> suggest(String source, String text) {
+    /** Returns the beans of a type. Forms are created in too many places to have them injected. */
+    static <T> Stream<T> beans(Class<T> type) {
+        return WebApplicationContextUtils.getRequiredWebApplicationContext(
+                        VaadinServlet.getCurrent().getServletContext())
+                .getBeanProvider(type)
+                .stream();
+    }
+
+    static List<SuggestionProvider.Suggestion> suggest(String source, String text) {
+        if (source.length() + text.length() > MAX_LENGTH) {
+            return List.of();
+        }
         try {
-            return WebApplicationContextUtils.getRequiredWebApplicationContext(
-                            VaadinServlet.getCurrent().getServletContext())
-                    .getBeanProvider(SuggestionProvider.class)
-                    .stream()
+            return beans(SuggestionProvider.class)
                     .flatMap(provider -> provider.suggest(CurrentUser.actor(), source, text).stream())
-                    .map(choice -> Map.of(
-                            "key", choice.key(),
-                            "description", choice.description(),
-                            "columns", choice.columns()))
                     .toList();
         } catch (EngineException unavailable) {
             return List.of(); // the user can still type the key, and submitting reports the outage

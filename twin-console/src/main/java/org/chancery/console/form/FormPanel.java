@@ -1,5 +1,14 @@
 package org.chancery.console.form;
 
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import java.util.function.Predicate;
+import com.vaadin.flow.component.Component;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+import java.util.HashSet;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.engine.DocumentService;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -20,14 +29,18 @@ import org.chancery.ledger.LedgerException;
 /** A form with a submit button and an error summary that links to the fields. Input is preserved on any outcome. */
 public class FormPanel extends Div {
 
-    private final Div feedback = new Div();
-    private final CaseForm form = new CaseForm();
-    private final NativeButton submitButton;
+    protected final CaseForm form = new CaseForm();
+    protected final Div feedback = new Div();
+    protected final NativeButton submitButton;
     private final transient ErrorMessages errors;
-    private final String schema;
+    private final JsonNode schema;
     private final Map<String, String> texts;
+    private final transient Consumer<Map<String, Object>> onSubmit;
+    private final Set<Object> queriedAddresses = new HashSet<>();
+    private transient FormFileUploader files;
+    private transient CaseForm.Submission submission;
     private boolean idempotent;
-    private String idempotencyKey = "";
+    private boolean uploading;
 
     /** @param onSubmit handles valid values; its exceptions are shown above the form */
     public FormPanel(
@@ -38,15 +51,20 @@ public class FormPanel extends Div {
             String button,
             Consumer<Map<String, Object>> onSubmit) {
         this.errors = errors;
-        this.schema = schema;
+        this.schema = JsonMapper.shared().readTree(schema);
         this.texts = Map.copyOf(texts);
+        this.onSubmit = onSubmit;
         addClassName("form-panel");
         form.show(schema, values, texts, false);
-        form.onSubmit(submission -> handleSubmission(submission, onSubmit));
+        form.onSubmit(submitted -> {
+            submission = submitted;
+            feedback.removeAll();
+            runAndReport(() -> handle(submitted));
+        });
         submitButton = Widgets.styled(new NativeButton(button), "action", "primary");
         submitButton.addClickListener(click -> {
             submitButton.setEnabled(false);
-            form.submit();
+            form.submit("");
         });
         add(feedback, form, submitButton);
         addAttachListener(attached -> deferBlurUntilClick());
@@ -65,58 +83,145 @@ public class FormPanel extends Div {
         return this;
     }
 
-    /** Returns a key that is the same for every submission of the same input. */
-    public String idempotencyKey() {
-        return idempotencyKey;
+    /** Declares that the form is for a real case, so that it looks up addresses and accepts files. */
+    public void connectTo(DocumentService documents) {
+        files = new FormFileUploader(form, documents, errors);
     }
 
-    private void handleSubmission(CaseForm.Submission submission, Consumer<Map<String, Object>> onSubmit) {
+    /** Returns a key that is the same for every submission of the same input. */
+    public String idempotencyKey() {
+        return submission.idempotencyKey();
+    }
+
+    /**
+     * In a demo, creates a button that fills the form with example data.
+     *
+     * @param element the task's id; empty for the application form
+     * @param afterwards runs when the form is filled
+     */
+    public Optional<NativeButton> exampleButton(String service, String element, Runnable afterwards) {
+        return FormLookupConnector.beans(FormExampleProvider.class)
+                .findFirst()
+                .map(examples -> new ActionButton("fill-example", getTranslation("demo.fill"), () -> {
+                    Map<String, Object> values = examples.example(service, element, schema.toString());
+                    feedback.removeAll();
+                    form.getElement()
+                            .executeJs(
+                                    "return import(new URL('console/example-data.js', document.baseURI))"
+                                            + ".then((examples) => examples.fill(this, $0))",
+                                    JsonMapper.shared().writeValueAsString(values))
+                            .then(filled -> afterwards.run());
+                }));
+    }
+
+    /**
+     * Attaches the submission's files to a case. Call it from the submit handler, after {@link #connectTo}.
+     *
+     * @param next receives one message for each file that was not attached; its exceptions are shown above the form
+     */
+    public void attachFiles(String caseNumber, Consumer<List<String>> next) {
+        if (!submission.hasFiles()) {
+            next.accept(List.of());
+            return;
+        }
+        uploading = true;
+        feedback.add(MessageBanner.note(getTranslation("papers.attach.sending"), ""));
         UI page = UI.getCurrent();
-        idempotencyKey = submission.idempotencyKey();
-        feedback.removeAll();
+        files.upload(caseNumber, failures -> {
+            uploading = false;
+            feedback.removeAll();
+            runAndReport(() -> {
+                next.accept(failures);
+                if (failures.isEmpty() || !isAttached()) {
+                    form.clearStoredInput(page);
+                }
+            });
+        });
+    }
+
+    /** Passes valid values to the submit handler. */
+    protected void handle(CaseForm.Submission submitted) {
+        List<CaseForm.Problem> problems =
+                submitted.problems().isEmpty() ? queryAddresses(submitted.values(), key -> true) : submitted.problems();
+        if (problems.isEmpty()) {
+            send(submitted.values());
+        } else {
+            showProblems(problems);
+        }
+    }
+
+    protected final void send(Map<String, Object> values) {
+        UI page = UI.getCurrent();
+        onSubmit.accept(values);
+        if (!uploading) {
+            form.clearStoredInput(page);
+        }
+    }
+
+    /** Reports each unknown address only once, because the register may be out of date. */
+    protected final List<CaseForm.Problem> queryAddresses(Map<String, Object> values, Predicate<String> fields) {
+        return (files == null ? List.<String>of() : AddressChecker.findUnknown(schema, values))
+                .stream()
+                        .filter(fields)
+                        .filter(key -> queriedAddresses.add(values.get(key)))
+                        .map(key -> new CaseForm.Problem(key, label(key), getTranslation("form.unknown-address")))
+                        .toList();
+    }
+
+    protected final void runAndReport(Runnable action) {
         try {
-            if (submission.problems().isEmpty()) {
-                onSubmit.accept(submission.values());
-                form.clearStoredInput(page);
-            } else {
-                showErrorSummary(submission.problems());
-            }
+            action.run();
         } catch (EngineException failure) {
             showError(failure);
         } catch (LedgerException.UnknownOutcome unknown) {
             showError(new EngineException.UnknownOutcome(unknown.recordId(), unknown));
         } catch (LedgerException.NoQuorum unreachable) {
-            showError(
-                    new EngineException.NoQuorum(unreachable)); // from the subject key store, which has no commit gate
+            // from the subject key store, which has no commit gate
+            showError(new EngineException.NoQuorum(unreachable));
         } finally {
-            submitButton.setEnabled(true);
+            submitButton.setEnabled(!uploading);
         }
     }
 
     /** Shows why a submission was rejected. Asynchronous handlers must call this themselves. */
     public void showError(EngineException failure) {
         if (failure instanceof EngineException.InvalidInput invalid) {
-            List<CaseForm.Problem> problems =
-                    invalid.problems().stream().map(this::toFormProblem).toList();
-            form.showProblems(problems);
-            showErrorSummary(problems);
+            showProblems(toFormProblems(invalid));
             return;
         }
-        feedback.add(
+        showBanner(
                 idempotent && failure instanceof EngineException.UnknownOutcome
                         ? MessageBanner.problem(errors.title(failure, getLocale()), getTranslation("form.send-again"))
                         : errors.banner(failure, getLocale()));
+    }
+
+    /** Shows a message above the form and moves the focus to it. */
+    public void showBanner(Component banner) {
+        feedback.add(banner);
         feedback.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
     }
 
-    private CaseForm.Problem toFormProblem(EngineException.InvalidInput.Problem problem) {
-        Locale locale = getLocale();
-        String text = errors.text(problem.code(), problem.details(), texts, locale);
-        String label = problem.field().isEmpty() ? "" : CaseForm.label(schema, problem.field(), texts);
-        return new CaseForm.Problem(problem.field(), label, text);
+    protected final List<CaseForm.Problem> toFormProblems(EngineException.InvalidInput invalid) {
+        return invalid.problems().stream().map(this::toFormProblem).toList();
     }
 
-    private void showErrorSummary(List<CaseForm.Problem> problems) {
+    private CaseForm.Problem toFormProblem(EngineException.InvalidInput.Problem problem) {
+        String text = errors.text(problem.code(), problem.details(), texts, getLocale());
+        return new CaseForm.Problem(
+                problem.field(),
+                problem.field().isEmpty() ? "" : label(problem.field()),
+                FormSchemaLocalizer.example(schema, problem.field())
+                        .map(example -> getTranslation("form.with-example", text.replaceFirst("[.。]$", ""), example))
+                        .orElse(text));
+    }
+
+    private String label(String key) {
+        return FormSchemaLocalizer.label(schema, key, texts);
+    }
+
+    /** Shows problems beside their fields and in a summary. */
+    protected void showProblems(List<CaseForm.Problem> problems) {
+        form.showProblems(problems);
         UnorderedList list = new UnorderedList();
         for (CaseForm.Problem problem : problems) {
             String line = problem.label().isEmpty()

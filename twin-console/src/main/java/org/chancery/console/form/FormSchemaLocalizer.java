@@ -1,5 +1,6 @@
 package org.chancery.console.form;
 
+import java.util.stream.Stream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
 public final class FormSchemaLocalizer {
 
     private static final JsonMapper JSON = JsonMapper.shared();
+
+    /** Valid values by the name of a check or format. The numbers are the examples in GB 11643 and GB 32100. */
+    private static final Map<String, String> EXAMPLES = Map.of(
+            "citizen-id", "11010519491231002X",
+            "credit-code", "91350100M000100Y43",
+            "email", "name@example.com",
+            "phone", "+8613800138000");
 
     private FormSchemaLocalizer() {}
 
@@ -27,6 +35,20 @@ public final class FormSchemaLocalizer {
         return Optional.ofNullable(texts.get("field." + fieldKey))
                 .or(() -> find(schema, fieldKey).map(node -> node.path("label").asString(fieldKey)))
                 .orElse(fieldKey);
+    }
+
+    /** Returns a valid value of a field, for its error messages. */
+    static Optional<String> example(JsonNode schema, String key) {
+        return find(schema, key.replaceAll("^.+]\\.", "")).flatMap(FormSchemaLocalizer::example);
+    }
+
+    private static Optional<String> example(JsonNode field) {
+        return Stream.of(
+                        field.at("/properties/example").asString(""),
+                        EXAMPLES.getOrDefault(field.at("/properties/check").asString(""), ""),
+                        EXAMPLES.getOrDefault(field.at("/validate/validationType").asString(""), ""))
+                .filter(example -> !example.isEmpty())
+                .findFirst();
     }
 
     /** Parses lists, which the engine stores as JSON text but form-js needs as arrays. */
@@ -67,6 +89,7 @@ public final class FormSchemaLocalizer {
         } else {
             putIfPresent(component, "description", texts.get("help." + key));
         }
+        example(component).ifPresent(example -> component.withObjectProperty("properties").put("example", example));
         putIfPresent(component, "text", texts.get("text." + component.path("id").asString("")));
         for (JsonNode option : component.path("values")) {
             if (option instanceof ObjectNode choice) {

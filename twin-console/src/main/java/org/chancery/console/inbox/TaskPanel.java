@@ -1,5 +1,6 @@
 package org.chancery.console.inbox;
 
+import java.util.List;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -39,6 +40,7 @@ class TaskPanel extends Div {
     private final Div feedback = new Div();
     private final boolean staff = InboxView.isStaff();
     private transient OrganisationService.TaskPermissions handling;
+    private FormPanel formPanel;
 
     TaskPanel(TaskPanelFactory context, String taskId, String tab, Listener listener) {
         this.context = context;
@@ -101,16 +103,18 @@ class TaskPanel extends Div {
             return form;
         }
         TaskDraftControl draft = new TaskDraftControl(context.engine.documents(), context.errors, context.time, detail);
-        FormPanel form = new FormPanel(
+        formPanel = new FormPanel(
                 context.errors,
                 detail.form(),
                 draft.initialValues(),
                 texts,
                 getTranslation(staff ? "inbox.task.complete" : "inbox.task.send"),
-                values -> complete(task, values));
-        form.add(draft);
-        form.getElement().setAttribute("data-key", "form");
-        return form;
+                values -> formPanel.attachFiles(task.caseNumber(), failures -> complete(task, values, failures)));
+        formPanel.connectTo(context.engine.documents());
+        formPanel.exampleButton(task.service(), task.element(), () -> {}).ifPresent(formPanel::add);
+        formPanel.add(draft);
+        formPanel.getElement().setAttribute("data-key", "form");
+        return formPanel;
     }
 
     /** Shows the assignee, with a button to claim or release the task. */
@@ -148,7 +152,12 @@ class TaskPanel extends Div {
         return button;
     }
 
-    private void complete(UserTaskService.Task task, Map<String, Object> values) {
+    private void complete(UserTaskService.Task task, Map<String, Object> values, List<String> failedFiles) {
+        if (!failedFiles.isEmpty()) {
+            formPanel.showBanner(
+                    MessageBanner.problem(getTranslation("form.files-failed"), String.join(" ", failedFiles)));
+            return;
+        }
         context.engine.tasks().complete(CurrentUser.actor(), task.id(), values);
         RouterLink follow = new RouterLink(getTranslation("inbox.task.follow"), CaseView.class, task.caseNumber());
         listener.onFinished(MessageBanner.done(

@@ -168,6 +168,7 @@ public final class PortalRenderer {
         head.appendElement("base").attr("href", request.getContextPath() + "/");
         head.appendElement("title").text(page.title() + " · " + page.t("product.name"));
         head.appendElement("link").attr("rel", "icon").attr("href", "console/mark.svg");
+        head.appendElement("link").attr("rel", "stylesheet").attr("href", "assets/typeface/wght.css");
         Stream.concat(STYLESHEETS.stream(), Stream.of(stylesheets))
                 .forEach(name ->
                         head.appendElement("link").attr("rel", "stylesheet").attr("href", "console/" + name + ".css"));

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import java.util.NoSuchElementException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,17 @@ public final class DemoAccounts {
     /** The external task worker, for topics that start with {@code it-}. */
     public static final String WORKER = "worker";
 
+    /** The cookie of a user who takes the guided tour. It holds the number of the tour's case, or {@code new}. */
+    public static final String TOUR_COOKIE = "chancery-tour";
+
     /** A demo user, as listed on the login page and in the start-up output. */
-    public record DemoUser(String username, String zh, String en, String organisation, Role role, Set<String> groups) {}
+    public record DemoUser(String username, String zh, String en, String organisation, Role role, Set<String> groups) {
+
+        public Actor actor() {
+            Set<Role> roles = ROLES_IMPLYING_CLERK.contains(role) ? Set.of(role, Role.CLERK) : Set.of(role);
+            return new Actor(personId(username), organisation, roles, groups);
+        }
+    }
 
     public static final List<DemoUser> ALL = List.of(
             new DemoUser("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
@@ -58,6 +68,11 @@ public final class DemoAccounts {
 
     private DemoAccounts() {}
 
+    /** @throws NoSuchElementException if there is no such demo user */
+    public static DemoUser user(String username) {
+        return ALL.stream().filter(user -> user.username().equals(username)).findFirst().orElseThrow();
+    }
+
     private static DemoUser clerk(String username, String zh, String en, String department) {
         return new DemoUser(username, zh, en, department, Role.CLERK, Set.of(department));
     }
@@ -68,10 +83,7 @@ public final class DemoAccounts {
         String hash = encoder.encode(PASSWORD);
         List<UserAccount> accounts = new ArrayList<>();
         for (DemoUser user : ALL) {
-            Set<Role> roles =
-                    ROLES_IMPLYING_CLERK.contains(user.role()) ? Set.of(user.role(), Role.CLERK) : Set.of(user.role());
-            Actor actor = new Actor(personId(user.username()), user.organisation(), roles, user.groups());
-            accounts.add(UserAccount.of(actor, user.username(), Map.of("zh", user.zh(), "en", user.en()), hash));
+            accounts.add(UserAccount.of(user.actor(), user.username(), Map.of("zh", user.zh(), "en", user.en()), hash));
         }
         Actor worker = new Actor(personId(WORKER), "it", Set.of(), Set.of("it-worker"));
         accounts.add(UserAccount.of(worker, WORKER, Map.of("zh", "演示程序", "en", "Demo worker"), hash));

@@ -1,5 +1,6 @@
 package org.chancery.console.security;
 
+import java.util.List;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.UI;
@@ -16,17 +17,27 @@ public final class DemoPersonaForm extends Html {
               formData.set('_csrf', document.querySelector('meta[name=_csrf]').content);
             }""";
 
-    /** @param view supplies the translations */
-    public DemoPersonaForm(Component view) {
-        super(markup(view));
+    private DemoPersonaForm(Element form) {
+        super(form.attr("method", "post").attr("action", "login").outerHtml());
         getElement().executeJs(ADD_CREDENTIALS, DemoAccounts.PASSWORD);
     }
 
-    private static String markup(Component view) {
+    /** Creates a form with one button, which signs in as this user. */
+    public static DemoPersonaForm button(String username, String text) {
+        Element form = new Element("form");
+        form.appendElement("button")
+                .attr("class", "action primary")
+                .attr("name", "username")
+                .val(username)
+                .text(text);
+        return new DemoPersonaForm(form);
+    }
+
+    /** @param view supplies the translations */
+    public static DemoPersonaForm list(Component view, List<DemoAccounts.DemoUser> users) {
         boolean english = UI.getCurrent().getLocale().getLanguage().equals("en");
-        Element form =
-                new Element("form").addClass("personas").attr("method", "post").attr("action", "login");
-        for (DemoAccounts.DemoUser user : DemoAccounts.ALL) {
+        Element form = new Element("form").addClass("personas");
+        for (DemoAccounts.DemoUser user : users) {
             Element button =
                     form.appendElement("button").attr("name", "username").val(user.username());
             button.appendElement("b")
@@ -37,6 +48,6 @@ public final class DemoPersonaForm extends Html {
                     .appendElement("code")
                     .text(user.username());
         }
-        return form.outerHtml();
+        return new DemoPersonaForm(form);
     }
 }

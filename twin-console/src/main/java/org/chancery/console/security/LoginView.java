@@ -1,5 +1,8 @@
 package org.chancery.console.security;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
@@ -37,6 +40,9 @@ import org.springframework.core.env.Profiles;
 @AnonymousAllowed
 public class LoginView extends AbstractConsoleView implements BeforeEnterObserver {
 
+    private static final Set<String> MAIN_PERSONAS =
+            Set.of("founder", "registrar", "supervisor", "analyst", "auditor", "admin");
+
     private final LoginForm form = new LoginForm();
     private final Div errorArea = new Div();
     private final transient PasskeyService passkeys;
@@ -71,7 +77,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         add(new H1(t("login.title")), errorArea, form, accountLinks(settings), alternativeMethods(settings.provider()));
         add(new Paragraph(PortalPaths.link(PortalPaths.HOME, t("login.portal"))));
         if (environment.acceptsProfiles(Profiles.of("demo"))) {
-            add(demoSection());
+            addComponentAtIndex(2, demoSection());
         }
     }
 
@@ -187,7 +193,16 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         section.addClassName("demo");
         Paragraph instructions = new Paragraph(t("login.demo.text") + " ");
         instructions.add(new Code(DemoAccounts.PASSWORD));
-        section.add(new H2(t("login.demo.title")), instructions, new DemoPersonaForm(this));
+        DemoPersonaForm tour = DemoPersonaForm.button("founder", t("tour.start"));
+        tour.setId("start-tour");
+        tour.getElement()
+                .executeJs(
+                        "this.onsubmit = () => { document.cookie = $0 + '=new; path=/; samesite=lax'; }",
+                        DemoAccounts.TOUR_COOKIE);
+        Map<Boolean, List<DemoAccounts.DemoUser>> main = DemoAccounts.ALL.stream()
+                .collect(Collectors.partitioningBy(user -> MAIN_PERSONAS.contains(user.username())));
+        NativeDetails others = new NativeDetails(t("demo.more"), DemoPersonaForm.list(this, main.get(false)));
+        section.add(new H2(t("login.demo.title")), tour, DemoPersonaForm.list(this, main.get(true)), others, instructions);
         return section;
     }
 }

@@ -171,7 +171,8 @@ public class SecurityConfiguration {
                                 "/certification.policy",
                                 "/lawfulness/*",
                                 "/models/{sha256:[A-Za-z0-9_-]{43}}",
-                                "/console/**"))
+                                "/assets/**",
+"/console/**"))
                 .authorizeHttpRequests(rules -> rules.anyRequest().permitAll())
                 .headers(SecurityConfiguration::configureHsts)
                 .csrf(AbstractHttpConfigurer::disable)

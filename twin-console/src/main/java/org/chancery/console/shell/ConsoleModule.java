@@ -34,6 +34,11 @@ public interface ConsoleModule {
         return List.of();
     }
 
+    /** Creates the components that the user sees above the content of every page. */
+    default List<Component> banners() {
+        return List.of();
+    }
+
     /** Returns the names of files in {@code META-INF/resources/console}, which load after the console's own. */
     default List<String> stylesheets() {
         return List.of();

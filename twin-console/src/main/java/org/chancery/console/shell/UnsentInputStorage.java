@@ -1,5 +1,6 @@
 package org.chancery.console.shell;
 
+import com.vaadin.flow.router.Location;
 import com.vaadin.flow.component.UI;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.ledger.Sha256;
@@ -8,10 +9,13 @@ import org.chancery.ledger.Sha256;
  * Unsent form input, stored per browser tab so that it survives a page reload. It is personal data and is discarded
  * when the tab closes. It is keyed by user, page URL and form schema; {@code chancery-form.js} reads and writes it.
  *
- * <p>This is not a draft. Tasks have a server-side draft , and the tab then stores only the
+ * <p>This is not a draft. Tasks have a server-side draft, and the tab then stores only the
  * input since the last save.
  */
 public final class UnsentInputStorage {
+
+    /** The query parameter for a form's step. All steps share their input. */
+    public static final String STEP_PARAMETER = "step";
 
     private static final String KEY_PREFIX = "chancery.typed/";
 
@@ -19,7 +23,9 @@ public final class UnsentInputStorage {
 
     /** Returns the storage key for the current user's input in a form on the current page. */
     public static String storageKey(UI ui, String schema) {
-        return userPrefix() + ui.getActiveViewLocation().getPathWithQueryParameters() + "#" + Sha256.base64Url(schema);
+        Location page = ui.getActiveViewLocation();
+        Location anyStep = new Location(page.getPath(), page.getQueryParameters().excluding(STEP_PARAMETER));
+        return userPrefix() + anyStep.getPathWithQueryParameters() + "#" + Sha256.base64Url(schema);
     }
 
     public static void remove(UI ui, String key) {

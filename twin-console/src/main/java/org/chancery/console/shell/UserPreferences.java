@@ -107,7 +107,8 @@ public final class UserPreferences implements VaadinServiceInitListener {
         };
     }
 
-    private static Optional<String> cookie(VaadinRequest request, String name) {
+    /** @param request may be null */
+    public static Optional<String> cookie(VaadinRequest request, String name) {
         Cookie[] cookies = request == null ? null : request.getCookies();
         if (cookies != null) {
             for (Cookie cookie : cookies) {

@@ -114,6 +114,16 @@ create table CH_DRAFT (
     primary key (TASK_ID_, PERSON_ID_)
 );
 
+-- Unsent applications. An expired row remains until its key is erased.
+create table CH_APPLICATION_DRAFT (
+    KEY_ID_ varchar(64) not null primary key,
+    PERSON_ID_ varchar(64) not null,
+    CIPHERTEXT_ bytea not null,
+    EXPIRES_AT_ bigint not null
+);
+create index CH_IDX_APPLICATION_DRAFT_PERSON on CH_APPLICATION_DRAFT (PERSON_ID_);
+create index CH_IDX_APPLICATION_DRAFT_EXPIRY on CH_APPLICATION_DRAFT (EXPIRES_AT_);
+
 create table CH_DOCUMENT (
     CASE_NUMBER_ varchar(64) not null,
     ID_ varchar(64) not null,

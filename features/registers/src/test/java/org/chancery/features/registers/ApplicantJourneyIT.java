@@ -93,6 +93,7 @@ class ApplicantJourneyIT {
         assertThat(page.getByLabel("size")).hasValue("80.5");
         assertThat(page.getByLabel("street")).hasValue("Elm Road");
         page.locator("button.primary").click();
+        page.getByText("Send application").click();
         page.locator(".screen a[href*='case/VISIT']").first().click();
         assertThat(page.locator(".screen")).containsText("Elm Road");
         assertThat(console.browserErrors).isEmpty();

@@ -1,0 +1,248 @@
+package org.chancery.features.registers;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterAll;
+import java.nio.file.Path;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.Page;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AfterEach;
+import org.chancery.engine.Engine;
+import org.chancery.console.ConsoleFixture;
+import com.microsoft.playwright.options.FilePayload;
+import org.chancery.engine.DocumentService;
+import org.chancery.engine.Actor;
+import org.chancery.testkit.Tool;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Requires;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.chancery.console.RegistrationCaseFixture;
+import com.microsoft.playwright.Locator;
+import org.chancery.console.ScreenChecker;
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Applying step by step: errors, addresses, files, saving and the review. */
+@Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
+class ApplicationWizardIT {
+
+    private static final byte[] PDF = "%PDF-1.7 lease".getBytes(StandardCharsets.UTF_8);
+
+    private static ConsoleFixture console;
+
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void start(@TempDir Path data) {
+        console = new ConsoleFixture(data);
+    }
+
+    @AfterAll
+    static void stop() {
+        console.close();
+    }
+
+    @AfterEach
+    void nothingWentWrong() {
+        console.closePages();
+        assertThat(screens.findings()).isEmpty();
+        assertThat(console.browserErrors).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh-CN"})
+    void errorsConcernOnlyTheCurrentStepAndShowAValidExample(String language) {
+        Page page = open(language);
+        field(page, "companyName").fill("Acme Ltd");
+        field(page, "registeredCapital").fill("100,000");
+        field(page, "registeredCapital").press("Enter");
+
+        assertThat(page.locator(".error-summary li")).hasCount(3);
+        assertThat(page.locator(".error-summary")).containsText("乌鲁木齐云杉软件有限公司");
+        assertThat(page.locator(".fjs-form-field-error").last()).containsText("1000000.00");
+        screens.check(page, "apply-errors", language);
+
+        page.locator("#fill-example").click();
+        page.locator(".answers section").first().waitFor();
+        screens.check(page, "apply-review", language);
+        change(page, 2);
+        screens.check(page, "apply-address", language);
+        proceed(page);
+        change(page, 3);
+        field(page, "legalRepId").fill("650102199003074517"); // only the engine knows the check digit
+        proceed(page);
+        assertThat(page.locator(".fjs-form-field-error")).containsText("11010519491231002X");
+    }
+
+    @Test
+    void streetsOfTheDistrictAreOfferedAndAnUnknownAddressIsQueriedOnce() {
+        Page page = openReview();
+        change(page, 2);
+        field(page, "address").fill("云");
+        assertThat(page.locator("datalist option")).hasAttribute("value", "云杉街");
+
+        for (String unknown : List.of("红柳路1号", "云杉街89号", "云杉街")) {
+            field(page, "address").fill(unknown);
+            proceed(page);
+            assertThat(page.locator(".error-summary")).containsText("We could not find this address");
+            page.locator(".error-summary").evaluate("summary => summary.remove()");
+        }
+        proceed(page);
+        assertThat(page.locator(".answers")).containsText("云杉街");
+    }
+
+    @Test
+    void changedAnswerReturnsToTheReviewWhichSurvivesBackAndReload() {
+        Page page = openReview();
+        change(page, 0);
+        field(page, "registeredCapital").fill("250000.00");
+        proceed(page);
+        assertThat(page.locator(".answers")).containsText("250,000.00");
+        assertThat(page.locator(".answers")).containsText("Limited liability company");
+
+        page.goBack();
+        assertThat(field(page, "registeredCapital")).isVisible();
+        page.goForward();
+        assertThat(page.locator(".answers")).containsText("250,000.00");
+        page.reload();
+        assertThat(page.locator(".answers")).containsText("250,000.00");
+    }
+
+    @Test
+    void reviewOfAnIncompleteApplicationLeadsToItsFirstProblem() {
+        Page page = open("en");
+        page.navigate("apply/form/est?step=7");
+
+        assertThat(page.locator(".error-summary")).containsText("Company name");
+        assertThat(page.locator(".step-head")).containsText("Step 1 of 7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh-CN"})
+    void savedApplicationIsContinuedOnAnotherDeviceAndEndsWhenSent(String language) {
+        Page first = open(language);
+        assertThat(field(first, "agentName")).hasValue("陈思远");
+        field(first, "companyName").fill("乌鲁木齐沙枣软件有限公司");
+        first.locator("#save-draft").click();
+        first.locator(".application-drafts").waitFor();
+        screens.check(first, "apply-saved", language);
+
+        Page second = console.openAs("founder", language, ColorScheme.LIGHT, 390, 844);
+        second.locator(".application-drafts a").click();
+        assertThat(field(second, "companyName")).hasValue("乌鲁木齐沙枣软件有限公司");
+        second.locator("#fill-example").click();
+        send(second);
+
+        second.navigate("cases");
+        second.locator(".rows").waitFor();
+        assertThat(second.locator(".application-drafts")).isHidden();
+    }
+
+    @Test
+    void chosenFileBecomesADocumentOfTheCase() {
+        Page page = openReview();
+        change(page, 2);
+        field(page, "premisesProof").setInputFiles(new FilePayload("lease.exe", "application/x-msdownload", PDF));
+        proceed(page);
+        assertThat(page.locator(".error-summary")).containsText("Choose a file of an allowed type");
+
+        field(page, "premisesProof").setInputFiles(new FilePayload("lease.pdf", "application/pdf", PDF));
+        proceed(page);
+        assertThat(page.locator(".answers")).containsText("lease.pdf");
+        String number = send(page);
+
+        DocumentService documents = console.bean(Engine.class).documents();
+        Actor registrar = RegistrationCaseFixture.actor(console, "registrar");
+        page.waitForCondition(() ->
+                !console.bean(Engine.class).tasks().inbox(registrar, number).isEmpty());
+        String id = documents.documentSet(registrar, number).documents().getFirst().id();
+        assertThat(documents.content(registrar, number, id).bytes()).isEqualTo(PDF);
+    }
+
+    @Test
+    void fileThatTheEngineRejectsIsReportedOnTheConfirmation() {
+        Page page = openReview();
+        change(page, 2);
+        field(page, "premisesProof").setInputFiles(new FilePayload("lease.pdf", "application/pdf", new byte[9]));
+        proceed(page);
+        send(page);
+
+        assertThat(page.locator(".notice-problem")).containsText("lease.pdf");
+        assertThat(page.locator(".notice-problem a")).hasText("Add the file to your case");
+    }
+
+    @Test
+    void stepThatAConditionHidesIsSkipped() {
+        String form = """
+                {"id": "pet-start", "type": "default", "components": [
+                  {"type": "checkbox", "id": "c-dog", "key": "dog", "label": "I have a dog"},
+                  {"type": "group", "id": "g", "label": "Your dog", "conditional": {"hide": "=not(dog)"}, "components": [
+                    {"type": "textfield", "id": "c-breed", "key": "breed", "label": "Breed", "validate": {"required": true}}]}]}""";
+        String process = """
+                <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="test"
+                    xmlns:camunda="http://camunda.org/schema/1.0/bpmn">
+                  <process id="pet" name="Pet" isExecutable="true">
+                    <startEvent id="start" camunda:formRef="pet-start" camunda:formRefBinding="deployment"/>
+                    <sequenceFlow id="flow" sourceRef="start" targetRef="end"/>
+                    <endEvent id="end"/>
+                  </process>
+                </definitions>""";
+        console.bean(Engine.class)
+                .models()
+                .deploy(
+                        RegisterFixture.ANALYST,
+                        "pet",
+                        Map.of(
+                                "pet.bpmn", process.getBytes(StandardCharsets.UTF_8),
+                                "pet-start.form", form.getBytes(StandardCharsets.UTF_8)));
+        Page page = open("en");
+        page.navigate("apply/form/pet");
+
+        field(page, "dog").waitFor();
+        proceed(page);
+        assertThat(page.locator(".step-head")).hasText("Step 2 of 2Check your answers");
+
+        change(page, 0);
+        field(page, "dog").check();
+        proceed(page);
+        assertThat(page.locator(".step-head")).hasText("Step 2 of 3Your dog");
+    }
+
+    private static Page open(String language) {
+        Page page = console.openAs("founder", language, ColorScheme.LIGHT, 390, 844);
+        page.navigate("apply/form/est");
+        return page;
+    }
+
+    private static Page openReview() {
+        Page page = open("en");
+        page.locator("#fill-example").click();
+        return page;
+    }
+
+    private static Locator field(Page page, String key) {
+        return page.locator("input[id*=c-" + key + "]");
+    }
+
+    private static void change(Page page, int step) {
+        page.locator(".answers-head button").nth(step).click();
+        assertThat(page.locator(".answers section")).hasCount(0);
+    }
+
+    private static void proceed(Page page) {
+        page.locator(".wizard > .primary").click();
+    }
+
+    private static String send(Page page) {
+        page.locator(".answers section").first().waitFor();
+        proceed(page);
+        return page.locator(".confirmation .case-number").textContent();
+    }
+}

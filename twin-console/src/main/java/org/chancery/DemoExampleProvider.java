@@ -1,0 +1,49 @@
+package org.chancery;
+
+import org.chancery.console.form.FormExampleProvider;
+import java.util.Map;
+import tools.jackson.databind.json.JsonMapper;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.scenario.ScenarioExampleFinder;
+import org.chancery.processes.ShippedPacks;
+import org.springframework.context.annotation.Profile;
+import org.chancery.engine.form.FormSchema;
+import java.util.LinkedHashMap;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+/** Takes a form's example data from the scenarios of the shipped packs. */
+@Profile("demo")
+class DemoExampleProvider implements FormExampleProvider {
+
+    /** The numbers that follow those of a pack's example cases and still give valid values. */
+    private static final int SPARE_RUNS = 100;
+
+    private final AtomicInteger next = new AtomicInteger(new Random().nextInt(SPARE_RUNS));
+
+    @Override
+    public Map<String, Object> example(String service, String element, String schema) {
+        FormSchema form;
+        try {
+            form = FormSchema.parse(schema);
+        } catch (FormSchema.MalformedException unusable) {
+            return Map.of();
+        }
+        int spare = Math.floorMod(next.getAndIncrement(), SPARE_RUNS) + 1;
+        return ShippedPacks.demoPlans().entrySet().stream()
+                .flatMap(pack -> finder(pack.getKey(), pack.getValue(), spare).find(service, element, form).stream())
+                .findFirst()
+                .orElse(Map.of());
+    }
+
+    /** Varies the scenarios, so that each example has a name and numbers of its own. Those of the plan come first. */
+    private static ScenarioExampleFinder finder(String name, String planJson, int spare) {
+        ModelFiles pack = ShippedPacks.files(name);
+        DemoCaseGenerator.Plan plan = JsonMapper.shared().readValue(planJson, DemoCaseGenerator.Plan.class);
+        int run = plan.scenarios().values().stream().mapToInt(Integer::intValue).sum() + spare;
+        Map<String, String> files = new LinkedHashMap<>();
+        plan.scenarios().keySet().forEach(scenario -> files.put(scenario + ModelFiles.SCENARIO, ""));
+        files.putAll(pack.filterBySuffix(ModelFiles.SCENARIO));
+        files.replaceAll((file, text) -> plan.vary(text, run));
+        return new ScenarioExampleFinder(pack.manifest().orElseThrow().process(), files);
+    }
+}

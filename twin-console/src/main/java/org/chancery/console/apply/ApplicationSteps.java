@@ -1,0 +1,130 @@
+package org.chancery.console.apply;
+
+import org.chancery.console.shell.MessageBundles;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Map;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.stream.IntStream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.JsonNode;
+import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.engine.UserAccount;
+import java.util.stream.Stream;
+/**
+ * An application form, divided into steps. Each top-level group is a step, and so is each run of fields between groups.
+ * Texts outside groups join the step that follows them.
+ */
+final class ApplicationSteps {
+
+    private final ObjectNode schema;
+    private final List<ObjectNode> steps = new ArrayList<>();
+
+    /** @param defaultTitle the title of a step that is not a group */
+    ApplicationSteps(String form, String defaultTitle) {
+        schema = (ObjectNode) JsonMapper.shared().readTree(form);
+        ArrayNode pending = schema.arrayNode();
+        for (JsonNode component : schema.path("components")) {
+            if (!isGroup(component)) {
+                pending.add(component);
+                continue;
+            }
+            if (pending.valueStream().anyMatch(ApplicationSteps::isField)) {
+                addStep(newGroup(defaultTitle), pending);
+                pending = schema.arrayNode();
+            }
+            addStep((ObjectNode) component, pending.addAll(component.withArray("components")));
+            pending = schema.arrayNode();
+        }
+        if (steps.isEmpty() || pending.valueStream().anyMatch(ApplicationSteps::isField)) {
+            addStep(newGroup(defaultTitle), pending);
+        } else {
+            steps.getLast().withArray("components").addAll(pending);
+        }
+        schema.putArray("components").addAll(steps);
+    }
+
+    private ObjectNode newGroup(String title) {
+        return schema.objectNode()
+                .put("type", "group")
+                .put("id", "step-" + steps.size())
+                .put("label", title);
+    }
+
+    private void addStep(ObjectNode group, ArrayNode components) {
+        group.put("showOutline", false).set("components", components);
+        group.putObject("layout").put("row", "step-" + steps.size());
+        steps.add(group);
+    }
+
+    /** Returns a form-js schema with one top-level row for each step. */
+    String schema() {
+        return schema.toString();
+    }
+
+    int count() {
+        return steps.size();
+    }
+
+    String title(int step, Map<String, String> texts) {
+        JsonNode group = steps.get(step);
+        return texts.getOrDefault(
+                "field." + group.path("id").asString(""), group.path("label").asString(""));
+    }
+
+    /** Returns a step's fields. A list counts as one. */
+    List<JsonNode> fields(int step) {
+        return fieldsOf(steps.get(step)).toList();
+    }
+
+    /** Returns the step of a field such as {@code name} or {@code list[0].name}; {@link #count} if it has none. */
+    int stepOf(String field) {
+        String key = field.replaceFirst("\\[.*", "");
+        return IntStream.range(0, count())
+                .filter(step -> fields(step).stream().map(ApplicationSteps::key).anyMatch(key::equals))
+                .findFirst()
+                .orElse(count());
+    }
+
+    /** Returns the values of the fields with the property {@code fromAccount}. */
+    Map<String, Object> prefill(UserAccount account) {
+        Map<String, String> known = Map.of(
+                "name", DisplayNameResolver.name(account, MessageBundles.CHINESE).orElse(""),
+                "identifier", account.profile().verifiedIdentifier(),
+                "email", account.username().contains("@") ? account.username() : "");
+        Map<String, Object> values = new HashMap<>();
+        fieldsOf(schema).forEach(field -> values.put(
+                key(field), known.getOrDefault(field.at("/properties/fromAccount").asString(""), "")));
+        values.values().removeIf(""::equals);
+        return values;
+    }
+
+    /** Returns the values without those of file fields. */
+    Map<String, Object> withoutFiles(Map<String, Object> values) {
+        Map<String, Object> kept = new HashMap<>(values);
+        fieldsOf(schema)
+                .filter(field -> field.path("type").asString("").equals("filepicker"))
+                .forEach(field -> kept.remove(key(field)));
+        return kept;
+    }
+
+    static String key(JsonNode field) {
+        return field.path("key").asString(field.path("path").asString(""));
+    }
+
+    private static Stream<JsonNode> fieldsOf(JsonNode parent) {
+        return parent.path("components")
+                .valueStream()
+                .flatMap(child -> isGroup(child) ? fieldsOf(child) : Stream.of(child).filter(ApplicationSteps::isField));
+    }
+
+    private static boolean isGroup(JsonNode component) {
+        return component.path("type").asString("").equals("group");
+    }
+
+    private static boolean isField(JsonNode component) {
+        return !key(component).isEmpty();
+    }
+}

@@ -1,0 +1,53 @@
+package org.chancery.console.form;
+
+import org.chancery.engine.EngineException;
+import org.chancery.console.shell.ErrorMessages;
+import java.util.function.Consumer;
+import java.util.List;
+import java.util.Queue;
+import java.util.Locale;
+import com.vaadin.flow.component.UI;
+import org.chancery.engine.DocumentPolicy;
+import org.chancery.console.shell.FileUploadHandler;
+import tools.jackson.databind.JsonNode;
+import org.chancery.console.account.CurrentUser;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.chancery.engine.DocumentService;
+/** Attaches the files chosen in a form's file fields to a case. Until then they stay in the browser. */
+final class FormFileUploader {
+
+    private final CaseForm form;
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private volatile String caseNumber = "";
+
+    FormFileUploader(CaseForm form, DocumentService documents, ErrorMessages errors) {
+        this.form = form;
+        DocumentPolicy policy = documents.policy();
+        Locale locale = UI.getCurrent().getLocale();
+        FileUploadHandler handler = new FileUploadHandler(policy.maxBytes(), file -> {
+            try {
+                documents.attach(CurrentUser.actor(), caseNumber, file.name(), file.content());
+            } catch (EngineException.AlreadyDone attachedByEarlierAttempt) {
+                // the case has the file
+            } catch (EngineException error) {
+                failures.add(form.getTranslation(locale, "form.problem", file.name(), errors.text(error, locale)));
+            }
+        });
+        form.getElement()
+                .setAttribute("data-largest", String.valueOf(policy.maxBytes()))
+                .setAttribute("data-accept", FileUploadHandler.acceptedTypes(policy))
+                .setAttribute("data-file-hint", FileUploadHandler.hint(form, policy))
+                .setAttribute("data-to", handler);
+    }
+
+    /** @param done receives one message for each file that was not attached */
+    void upload(String number, Consumer<List<String>> done) {
+        caseNumber = number;
+        failures.clear();
+        form.getElement().callJsFunction("upload").then(JsonNode.class, unanswered -> {
+            String lost = form.getTranslation("papers.attach.lost");
+            unanswered.forEach(name -> failures.add(form.getTranslation("form.problem", name.asString(), lost)));
+            done.accept(List.copyOf(failures));
+        });
+    }
+}

@@ -1,0 +1,66 @@
+package org.chancery.console.shell;
+
+import java.util.Objects;
+import com.vaadin.flow.server.VaadinRequest;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.server.streams.ElementRequestHandler;
+import com.vaadin.flow.server.VaadinResponse;
+import java.util.function.Consumer;
+import com.vaadin.flow.server.VaadinSession;
+import java.io.IOException;
+import com.vaadin.flow.dom.Element;
+import java.util.stream.Collectors;
+import java.util.Set;
+import org.chancery.engine.DocumentPolicy;
+import java.net.URLDecoder;
+import org.springframework.http.HttpStatus;
+import java.nio.charset.StandardCharsets;
+import org.chancery.engine.DocumentService;
+/**
+ * Receives a file that a page's script posts. Its URL is private to the session and works only while its element is
+ * displayed.
+ *
+ * @param receiver called without the session's lock
+ */
+public record FileUploadHandler(int maxBytes, Consumer<Upload> receiver) implements ElementRequestHandler {
+
+    /**
+     * @param content at most one byte over the limit, which is enough for the engine to reject it
+     * @param about the ids of the parties that the user selected
+     */
+    public record Upload(String name, byte[] content, Set<String> about) {}
+
+    /** Returns the value of a file input's {@code accept} attribute. */
+    public static String acceptedTypes(DocumentPolicy policy) {
+        return policy.types().stream()
+                .sorted()
+                .map(type -> type.mediaType() + ",." + type.extension())
+                .collect(Collectors.joining(","));
+    }
+
+    /** Describes the accepted types and the maximum size. */
+    public static String hint(Component view, DocumentPolicy policy) {
+        return view.getTranslation(
+                "papers.attach.hint",
+                policy.types().stream().sorted().map(DocumentService.Type::name).collect(Collectors.joining(", ")),
+                policy.maxBytes() / 1024);
+    }
+
+    @Override
+    public void handleRequest(VaadinRequest request, VaadinResponse response, VaadinSession session, Element owner)
+            throws IOException {
+        if (!request.getMethod().equals("POST")) {
+            response.setStatus(HttpStatus.METHOD_NOT_ALLOWED.value());
+            return;
+        }
+        receiver.accept(new Upload(
+                header(request, "X-Filename"),
+                request.getInputStream().readNBytes(maxBytes + 1),
+                header(request, "X-About").lines().collect(Collectors.toSet())));
+        response.setStatus(HttpStatus.NO_CONTENT.value());
+    }
+
+    private static String header(VaadinRequest request, String name) {
+        return URLDecoder.decode(Objects.requireNonNullElse(request.getHeader(name), ""), StandardCharsets.UTF_8);
+    }
+}
