@@ -47,6 +47,22 @@ public interface CaseService {
     void validate(Actor actor, String service, Map<String, Object> form);
 
     /**
+     * Ends the user's own application with the status {@link Status#WITHDRAWN}. Its tasks and timers are cancelled, and
+     * no step of its model runs.
+     *
+     * @throws EngineException.NotPermitted if the user did not apply for the case, or it has an outcome, has had a
+     *     lasting effect or is suspended
+     * @throws EngineException.AlreadyDone if the case has ended
+     */
+    @Permission(OBJECT)
+    @Command("cases.withdraw")
+    void withdraw(Actor actor, @RouteByCase String caseNumber);
+
+    /** Returns whether the user could {@link #withdraw} the case now. */
+    @Permission(OBJECT)
+    boolean canWithdraw(Actor actor, @RouteByCase String caseNumber);
+
+    /**
      * Lists the cases visible to the user, newest first. {@code query} matches the number or title; an empty query
      * matches all.
      */

@@ -34,6 +34,7 @@ public final class DefaultCaseService implements CaseService {
 
     private final TransactionRunner transactions;
     private final CaseStarter starter;
+    private final CaseWithdrawer withdrawer;
     private final CaseAccessPolicy rights;
     private final CaseFieldReader fields;
     private final CasePositionReader position;
@@ -53,6 +54,7 @@ public final class DefaultCaseService implements CaseService {
             Function<Leaf, Optional<PrivatePart>> decryptor) {
         this.transactions = transactions;
         this.starter = starter;
+        this.withdrawer = new CaseWithdrawer(engine.getRuntimeService(), models.files());
         this.rights = rights;
         this.fields = new CaseFieldReader(new CaseHistoryService(engine), models, keys);
         this.position = new CasePositionReader(engine, models.files());
@@ -70,6 +72,22 @@ public final class DefaultCaseService implements CaseService {
     @Override
     public void validate(Actor actor, String service, Map<String, Object> form) {
         starter.validate(service, form);
+    }
+
+    @Override
+    public void withdraw(Actor actor, String caseNumber) {
+        transactions.executeWithRetry(actor, connection -> {
+            CaseEntity visible = withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> caseEntity);
+            withdrawer.withdraw(connection, actor, visible.number());
+        });
+    }
+
+    @Override
+    public boolean canWithdraw(Actor actor, String caseNumber) {
+        return transactions.run(connection -> new CaseRepository(connection)
+                .findByNumber(caseNumber)
+                .filter(caseEntity -> withdrawer.canWithdraw(connection, actor, caseEntity))
+                .isPresent());
     }
 
     @Override

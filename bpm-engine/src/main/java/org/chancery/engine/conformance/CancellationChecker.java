@@ -120,7 +120,7 @@ final class CancellationChecker {
         state.discardCompensable(scope);
         if (scope.owner.isEmpty()) {
             state.end(step);
-            if (!emptied) {
+            if (!emptied && !recordState.withdrawn) {
                 findings.addDeviation(step, scope.node.id(), "stopped-from-outside", Map.of());
             }
         } else {

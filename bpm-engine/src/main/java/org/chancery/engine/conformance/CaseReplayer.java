@@ -20,7 +20,6 @@ final class CaseReplayer {
             "attached",
             "attachment-withdrawn",
             "invitation-replaced",
-            "status",
             "twin-read",
             "alert-case-opened",
             "incident",
@@ -45,6 +44,7 @@ final class CaseReplayer {
     private final TaskAuthorizationChecker assignments;
     private final ErasureChecker erasures;
     private final SlaConformanceChecker slaClock;
+    private final WithdrawalChecker withdrawals;
     private RecordCheckState recordState = new RecordCheckState();
     private VariableChecker variables;
     private long firstLeaf = -1;
@@ -64,6 +64,7 @@ final class CaseReplayer {
         assignments = new TaskAuthorizationChecker(state, findings);
         erasures = new ErasureChecker(state, findings);
         slaClock = new SlaConformanceChecker(state, findings);
+        withdrawals = new WithdrawalChecker(state, findings);
         variables = new VariableChecker(state, recordState, feel, findings);
     }
 
@@ -166,6 +167,11 @@ final class CaseReplayer {
             case "stood-in" -> assignments.separation.recordSubstitution(step);
             case "message-received" -> checkOpening(step);
             case "party-joined" -> assignments.checkJoin(step);
+            case "status" -> withdrawals.onStatus(step);
+            case "application-withdrawn" -> {
+                withdrawals.check(step);
+                recordState.withdrawn = true;
+            }
             case "variable" -> applyVariables(step);
             case "decision" ->
                 scopeOf(step)
@@ -195,6 +201,7 @@ final class CaseReplayer {
         if (!step.members().containsKey("opens")) {
             return;
         }
+        withdrawals.onOpenedByCase();
         Optional<ProcessModel> allowed = state.root()
                 .map(root -> root.model)
                 .filter(model -> step.leaf() == firstLeaf && model.openedBy().contains(step.text("opener")));
@@ -442,6 +449,7 @@ final class CaseReplayer {
     private void endActivity(RecordStep step, ReplayedActivity activity) {
         new ActivityEndChecker(state, recordState, timers, assignments, instances(), findings).check(step, activity);
         state.end(activity);
+        withdrawals.onCompleted(activity);
         variables.onActivityEnded(activity);
         new OutgoingFlowTracker(state, recordState, feel, findings).onActivityEnded(step, activity);
     }

@@ -17,6 +17,11 @@ public interface ConformanceExtension {
         return Set.of();
     }
 
+    /** Returns the module's task templates after which an applicant cannot withdraw. */
+    default Set<String> lastingTemplates() {
+        return Set.of();
+    }
+
     /** Creates the checker of the module's rules across cases, if it has any. Called once for each pass over a log. */
     default Optional<ModuleChecker> newChecker(ModuleChecker.Store store) {
         return Optional.empty();

@@ -53,6 +53,9 @@ final class RecordCheckState {
     /** True if the record has identified a release and its proposer and approver. */
     boolean releaseApproved;
 
+    /** True if the record withdraws the application, which explains the cancellation of its process. */
+    boolean withdrawn;
+
     final List<Cancellation> cancelled = new ArrayList<>();
     final List<Predicate<ReplayedActivity>> cancellationCauses = new ArrayList<>();
     final Map<String, ReplayedActivity> removed = new HashMap<>();

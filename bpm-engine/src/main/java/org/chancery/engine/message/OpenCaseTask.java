@@ -144,6 +144,11 @@ record OpenCaseTask(String service, Map<String, String> fields, Map<String, Stri
     }
 
     @Override
+    public boolean hasLastingEffect() {
+        return true;
+    }
+
+    @Override
     public boolean throwsErrors() {
         return true;
     }

@@ -10,7 +10,7 @@ import org.chancery.engine.register.RegisterRepository;
  *
  * @param generation 0 for a case that no other case has opened
  */
-record OpeningAllowance(int generation, int used) {
+public record OpeningAllowance(int generation, int used) {
 
     private static final List<Integer> BY_GENERATION = List.of(100, 10, 2, 1, 1);
     private static final String REGISTER = "case-openings";
@@ -20,6 +20,11 @@ record OpeningAllowance(int generation, int used) {
                 new RegisterRepository(connection).find(REGISTER, caseNumber).map(text -> text.split(" "));
         return row.map(parts -> new OpeningAllowance(Integer.parseInt(parts[0]), Integer.parseInt(parts[1])))
                 .orElse(new OpeningAllowance(0, 0));
+    }
+
+    /** Returns whether another case has opened this one. */
+    public static boolean isOpenedByCase(Connection connection, String caseNumber) {
+        return find(connection, caseNumber).generation() > 0;
     }
 
     boolean isSpent() {

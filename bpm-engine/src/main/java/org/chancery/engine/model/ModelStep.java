@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.template.TemplateTask;
@@ -18,6 +19,7 @@ import org.w3c.dom.Element;
  * @param multiInstance whether it is a multi-instance activity
  * @param target the target duration
  * @param template the template handler that it calls; empty if there is none or it is misconfigured
+ * @param lasting whether it may have an effect that outlasts the case, after which the applicant cannot withdraw
  */
 public record ModelStep(
         String id,
@@ -28,7 +30,8 @@ public record ModelStep(
         String reference,
         boolean multiInstance,
         Optional<Duration> target,
-        Optional<TemplateTask> template) {
+        Optional<TemplateTask> template,
+        boolean lasting) {
 
     /** Extension property of a step: an ISO 8601 duration in days, hours, minutes and seconds, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";
@@ -61,6 +64,7 @@ public record ModelStep(
      * @return empty for a kind of node that the engine cannot run
      */
     static Optional<ModelStep> of(BpmnNode node, boolean separated) {
+        Optional<TemplateTask> template = TemplateRule.tryParse(node.element());
         return classify(node)
                 .map(kind -> new ModelStep(
                         node.element().getAttribute("id"),
@@ -71,7 +75,17 @@ public record ModelStep(
                         node.linkName().orElse(node.attribute("attachedToRef")),
                         node.isMultiInstance(),
                         BpmnDom.property(node.element(), TARGET).flatMap(ModelStep::parseTarget),
-                        TemplateRule.tryParse(node.element())));
+                        template,
+                        template.map(TemplateTask::hasLastingEffect).orElseGet(() -> actsOutsideCase(node))));
+    }
+
+    /** Returns whether the node broadcasts a signal, or calls a worker or handler, whose effects are unknown. */
+    private static boolean actsOutsideCase(BpmnNode node) {
+        return node.isThrowing() && node.hasTrigger("signal")
+                || Stream.concat(Stream.of(node.element()), node.definitions().stream())
+                        .anyMatch(element -> BpmnDom.extension(element, "topic").isPresent()
+                                || BpmnDom.extension(element, "delegateExpression")
+                                        .isPresent());
     }
 
     private static Optional<Kind> classify(BpmnNode node) {

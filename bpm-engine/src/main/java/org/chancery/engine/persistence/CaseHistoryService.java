@@ -20,6 +20,7 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.history.HistoricProcessInstance;
 import org.operaton.bpm.engine.history.HistoricTaskInstance;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
+import org.operaton.bpm.engine.impl.pvm.runtime.ActivityInstanceState;
 
 /**
  * The only reader of Operaton's history. Instance methods use Operaton's queries, which join the current transaction if
@@ -34,6 +35,9 @@ public record CaseHistoryService(ProcessEngine engine) {
     /** A user task that was completed or cancelled, with the version of its process at that time. */
     public record EndedTask(
             String rootId, String definitionId, String element, Optional<String> assignee, Instant endedAt) {}
+
+    /** An element in one version of a process. */
+    public record StepRef(String definitionId, String element) {}
 
     /** The person who completed a user task. */
     public record TaskPerformer(String process, String element, String person) {}
@@ -143,6 +147,17 @@ public record CaseHistoryService(ProcessEngine engine) {
     public static List<String> findDefinitions(Connection connection, String rootId) {
         String sql = "select distinct PROC_DEF_ID_ from ACT_HI_PROCINST where ROOT_PROC_INST_ID_ = ?";
         return Jdbc.query(connection, sql, row -> row.getString(1), rootId);
+    }
+
+    /** Returns the active and completed steps in all of a case's processes, without this transaction's changes. */
+    public static List<StepRef> findUncancelledSteps(Connection connection, String rootId) {
+        return Jdbc.query(
+                connection,
+                "select distinct PROC_DEF_ID_, ACT_ID_ from ACT_HI_ACTINST where ROOT_PROC_INST_ID_ = ?"
+                        + " and ACT_INST_STATE_ <> ?",
+                row -> new StepRef(row.getString(1), row.getString(2)),
+                rootId,
+                ActivityInstanceState.CANCELED.getStateCode());
     }
 
     public static List<TaskPerformer> findPerformers(Connection connection, String rootId) {

@@ -47,6 +47,11 @@ public record IssueNumberTask(String register, String prefix, String numberIn) i
     }
 
     @Override
+    public boolean hasLastingEffect() {
+        return true;
+    }
+
+    @Override
     public Set<String> results() {
         return Set.of(numberIn);
     }

@@ -41,6 +41,11 @@ public interface TemplateTask extends ServiceTaskHandler {
         return false;
     }
 
+    /** Returns whether the task changes something that outlasts the case. After that, the applicant cannot withdraw. */
+    default boolean hasLastingEffect() {
+        return false;
+    }
+
     /** Returns the outputs that the case page shows as results. */
     default Set<String> results() {
         return Set.of();

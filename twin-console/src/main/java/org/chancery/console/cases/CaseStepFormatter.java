@@ -39,6 +39,7 @@ record CaseStepFormatter(
             "assigned",
             "delegated",
             "stood-in",
+            "application-withdrawn",
             "party-joined",
             "invitation-replaced",
             "defects-notice",

@@ -24,6 +24,11 @@ public final class RegisterConformance implements ConformanceExtension {
     }
 
     @Override
+    public Set<String> lastingTemplates() {
+        return Set.of("createEntry", "updateEntry", "correctEntry", "closeEntry", "issueDocument");
+    }
+
+    @Override
     public Optional<ModuleChecker> newChecker(ModuleChecker.Store store) {
         return Optional.of(new RegisterChecker(store));
     }

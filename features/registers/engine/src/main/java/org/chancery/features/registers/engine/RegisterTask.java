@@ -152,6 +152,11 @@ record RegisterTask(
     }
 
     @Override
+    public boolean hasLastingEffect() {
+        return !reads() && operation != RegisterOperation.HOLD && operation != RegisterOperation.RELEASE;
+    }
+
+    @Override
     public boolean throwsErrors() {
         return operation != RegisterOperation.RELEASE;
     }
