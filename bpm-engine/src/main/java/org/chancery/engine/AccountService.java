@@ -99,6 +99,15 @@ public interface AccountService {
     @Permission(roles = Role.CLERK)
     void verifyIdentity(Actor clerk, String username, String identifier);
 
+    /**
+     * Returns the person id of a citizen at the counter. Both names must match, so the clerk learns nothing new.
+     *
+     * @param name the account's name in any language; case and spaces are ignored
+     * @throws EngineException.InvalidInput if no enabled citizen's account matches, without saying why
+     */
+    @Permission(value = Permission.Check.OBJECT, roles = Role.CLERK, denial = "case.counter-only")
+    String identifyCitizen(Actor clerk, String username, String name);
+
     /** Creates an account without a password. A worker gets no invitation. */
     @Command("accounts.create")
     @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")

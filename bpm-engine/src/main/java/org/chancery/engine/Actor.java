@@ -50,6 +50,23 @@ public record Actor(String personId, String organisation, Set<Role> roles, Set<S
         return Stream.of(candidates).anyMatch(this::hasRole);
     }
 
+    /** Returns the group whose clerks may apply on behalf of citizens, such as {@code amr-counter}. */
+    public String counterGroup() {
+        return organisation + "-counter";
+    }
+
+    /** Returns whether the user is a clerk in their organisation's {@link #counterGroup}. */
+    public boolean worksAtCounter() {
+        return hasRole(Role.CLERK) && groups.contains(counterGroup());
+    }
+
+    /** @throws EngineException.NotPermitted unless the user {@link #worksAtCounter} */
+    public void requireCounter() {
+        if (!worksAtCounter()) {
+            throw new EngineException.NotPermitted("case.counter-only", Map.of());
+        }
+    }
+
     /**
      * Returns the first of these roles that the user has.
      *

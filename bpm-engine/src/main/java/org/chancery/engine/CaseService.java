@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import static org.chancery.engine.Actor.Role.CLERK;
 import static org.chancery.engine.Actor.Role.APPLICANT;
+import static org.chancery.engine.Actor.Role.CLERK;
 import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Permission.Check.PUBLIC;
 
@@ -45,6 +46,22 @@ public interface CaseService {
      */
     @Permission(roles = {APPLICANT, CLERK})
     void validate(Actor actor, String service, Map<String, Object> form);
+
+    /**
+     * Like {@link #start}, for a citizen at the counter. The case belongs to the applicant, and its first record names
+     * the clerk as the actor. The clerk gets its tracking code and no other access, and may never work on it. The
+     * idempotency key and the hourly limit are the clerk's.
+     *
+     * @param clerk must {@linkplain Actor#worksAtCounter work at the counter}
+     * @param applicant the actor of an enabled citizen's account; see {@link AccountService#identifyCitizen}
+     */
+    @Permission(value = OBJECT, roles = CLERK, denial = "case.counter-only")
+    @Command(value = "cases.start-on-behalf", onRetry = "startOnBehalf")
+    String startOnBehalf(Actor clerk, Actor applicant, String service, Map<String, Object> form, String idempotencyKey);
+
+    /** Returns who submitted a case at the counter and for whom. Empty unless the user did, or may see the case. */
+    @Permission(OBJECT)
+    Optional<CounterFiling> findCounterFiling(Actor actor, @RouteByCase String caseNumber);
 
     /**
      * Ends the user's own application with the status {@link Status#WITHDRAWN}. Its tasks and timers are cancelled, and
@@ -115,6 +132,9 @@ public interface CaseService {
      */
     @Permission(PUBLIC)
     Optional<Receipt> latestStatus(long leaf);
+
+    /** The person ids of the clerk who submitted an application and of its applicant. */
+    record CounterFiling(String clerk, String applicant) {}
 
     /** The public status of a case. */
     enum Status {

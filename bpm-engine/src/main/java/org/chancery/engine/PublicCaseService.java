@@ -19,7 +19,7 @@ public interface PublicCaseService {
     @Permission(PUBLIC)
     Guide guide(@RouteById String definitionId);
 
-    /** Returns the code with which anyone can {@link #track} a case. Empty unless the user is its applicant. */
+    /** Returns the code with which anyone can {@link #track} a case. Empty unless the user is its applicant or applied for them. */
     @Permission(OBJECT)
     Optional<String> findTrackingCode(Actor actor, @RouteByCase String caseNumber);
 

@@ -194,6 +194,11 @@ public record UserAccount(
         return new Actor(personId, access.organisation(), access.roles(), access.groups());
     }
 
+    /** Returns whether counter staff may apply on this user's behalf. */
+    public boolean isEnabledCitizen() {
+        return enabled && access.isCitizen();
+    }
+
     public String passwordHash() {
         return credentials.passwordHash();
     }

@@ -46,6 +46,7 @@ class EveryRouteIT {
                         ".task-panel:has(chancery-form form) .task-summary"),
                 new RouteCheck("registrar", "mentions", "", ".mentions li"),
                 new RouteCheck("registrar", "identity-check", "", "#identifier"),
+                new RouteCheck("counter", "counter", "", "#username"),
                 new RouteCheck("registrar", "account", "", ROW),
                 new RouteCheck("supervisor", "cases", "", ROW),
                 new RouteCheck("supervisor", "deadlines", "?list=late", ROW),

@@ -212,6 +212,17 @@ public final class DefaultAccountService implements AccountService {
     }
 
     @Override
+    public String identifyCitizen(Actor clerk, String username, String name) {
+        clerk.requireCounter();
+        return findByUsername(username)
+                .filter(UserAccount::isEnabledCitizen)
+                .filter(account -> account.profile().names().values().stream()
+                        .anyMatch(known -> known.replace(" ", "").equalsIgnoreCase(name.replace(" ", ""))))
+                .orElseThrow(() -> new EngineException.InvalidInput("username", "user.no-match", Map.of()))
+                .personId();
+    }
+
+    @Override
     public void create(Actor administrator, String username, String name, Access access, String invitationHash) {
         UserAccount account = prepare(username, name, access, invited(access, invitationHash));
         exclusively(administrator, connection -> {

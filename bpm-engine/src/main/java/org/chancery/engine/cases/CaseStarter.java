@@ -86,12 +86,13 @@ public final class CaseStarter {
         this.clock = clock;
     }
 
-    String start(Actor actor, String service, Map<String, Object> entered, String idempotencyKey) {
-        IdempotencyKey requestKey = IdempotencyKey.of(actor, service, entered, idempotencyKey);
+    /** @param actor the applicant, or the clerk who applies on their behalf */
+    String start(Actor actor, Actor applicant, String service, Map<String, Object> entered, String idempotencyKey) {
+        IdempotencyKey requestKey = IdempotencyKey.of(actor, applicant, service, entered, idempotencyKey);
         return duplicates.findCaseNumber(requestKey, entered).orElseGet(() -> {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    return startLatestVersion(actor, service, entered, requestKey);
+                    return startLatestVersion(actor, applicant, service, entered, requestKey);
                 } catch (NotPermitted | EngineException.NotFound | EngineException.InvalidInput rejection) {
                     // checked only after a rejection, so the normal path has no extra cost
                     boolean versionChanged =
@@ -105,7 +106,7 @@ public final class CaseStarter {
     }
 
     private String startLatestVersion(
-            Actor actor, String service, Map<String, Object> entered, IdempotencyKey requestKey) {
+            Actor actor, Actor applicant, String service, Map<String, Object> entered, IdempotencyKey requestKey) {
         shard.replicateModels();
         ProcessDefinition definition = models.requireLatestActive(service);
         ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
@@ -113,7 +114,7 @@ public final class CaseStarter {
         Map<String, Object> values = input.validate(form, entered);
         filings.acquire(actor.personId(), 1);
         try {
-            return ActorContext.runAs(actor, () -> submit(actor, definition, form, values, requestKey));
+            return ActorContext.runAs(actor, () -> submit(actor, applicant, definition, form, values, requestKey));
         } catch (EngineException e) {
             if (e instanceof EngineException.NoQuorum
                     || e instanceof EngineException.NotCurrent
@@ -148,15 +149,29 @@ public final class CaseStarter {
 
     private String submit(
             Actor actor,
+            Actor applicant,
             ProcessDefinition definition,
             FormSchema form,
             Map<String, Object> values,
             IdempotencyKey requestKey) {
         String routingCode = models.files().process(definition.getId()).routingCodeOf(values);
-        return shard.submit(
-                transactions,
-                routingCode,
-                prepare(actor, definition, form, values, requestKey, (connection, number) -> {}));
+        Function<Connection, String> start =
+                prepare(applicant, definition, form, values, requestKey, (connection, number) -> {});
+        return shard.submit(transactions, routingCode, connection -> {
+            String number = start.apply(connection);
+            if (!actor.equals(applicant)) {
+                recordCounterFiling(connection, number, actor);
+            }
+            return number;
+        });
+    }
+
+    private static void recordCounterFiling(Connection connection, String number, Actor clerk) {
+        CaseRepository cases = new CaseRepository(connection);
+        cases.updateFiler(number, clerk.personId());
+        CaseEntity file = cases.findByNumber(number).orElseThrow();
+        CaseEventRecorder events = new CaseEventRecorder(connection, file.rootId());
+        events.add(events.newTransition("filed-on-behalf").withPerson("for", file.applicant()));
     }
 
     /**

@@ -7,7 +7,6 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.message.OpeningAllowance;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.persistence.CaseEntity;
@@ -54,7 +53,7 @@ record CaseWithdrawer(RuntimeService runtime, DeploymentResourceCache files) {
             return Optional.of(new EngineException.AlreadyDone("case.withdrawal-ended", Map.of()));
         }
         if (files.process(file.definitionId()).startForm().isEmpty()
-                || OpeningAllowance.isOpenedByCase(connection, file.number())) {
+                || OpeningAllowance.find(connection, file.number()).generation() > 0) {
             return refuse("case.withdrawal-no-application");
         }
         if (file.status() != Status.OPEN && file.status() != Status.SUPPLEMENT_ASKED) {

@@ -66,7 +66,32 @@ public final class DefaultCaseService implements CaseService {
 
     @Override
     public String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey) {
-        return starter.start(actor, service, form, idempotencyKey);
+        return starter.start(actor, actor, service, form, idempotencyKey);
+    }
+
+    @Override
+    public String startOnBehalf(
+            Actor clerk, Actor applicant, String service, Map<String, Object> form, String idempotencyKey) {
+        // The clerk's position may withhold a group that their account has.
+        boolean atCounter = transactions.run(
+                connection -> ActorAuthority.of(clerk).own().groups().contains(clerk.counterGroup()));
+        if (!atCounter) {
+            throw new EngineException.NotPermitted("case.counter-only", Map.of());
+        }
+        return starter.start(clerk, applicant, service, form, idempotencyKey);
+    }
+
+    @Override
+    public Optional<CounterFiling> findCounterFiling(Actor actor, String caseNumber) {
+        return transactions.run(connection -> {
+            CaseRepository cases = new CaseRepository(connection);
+            return cases.findFiler(caseNumber)
+                    .flatMap(clerk -> cases.findByNumber(caseNumber)
+                            .filter(caseEntity -> clerk.equals(actor.personId())
+                                    || rights.baseVisibility(actor, caseEntity, cases)
+                                            .isPresent())
+                            .map(caseEntity -> new CounterFiling(clerk, caseEntity.applicant())));
+        });
     }
 
     @Override

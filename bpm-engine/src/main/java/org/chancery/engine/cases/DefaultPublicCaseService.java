@@ -63,7 +63,8 @@ public record DefaultPublicCaseService(TransactionRunner transactions, Deploymen
     public Optional<String> findTrackingCode(Actor actor, String caseNumber) {
         return transactions.run(connection -> new CaseRepository(connection)
                 .findByNumber(caseNumber)
-                .filter(found -> found.applicant().equals(actor.personId()))
+                .filter(found -> found.applicant().equals(actor.personId())
+                        || new CaseRepository(connection).findFiler(caseNumber).equals(Optional.of(actor.personId())))
                 .flatMap(found -> code(connection, found))
                 .map(code -> code.replaceAll("(.{4})(?=.)", "$1-")));
     }

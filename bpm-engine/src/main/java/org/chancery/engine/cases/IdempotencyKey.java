@@ -32,12 +32,14 @@ public final class IdempotencyKey {
         this.submission = submission;
     }
 
-    static IdempotencyKey of(Actor actor, String service, Map<String, Object> entered, String clientKey) {
+    static IdempotencyKey of(
+            Actor actor, Actor applicant, String service, Map<String, Object> entered, String clientKey) {
         if (clientKey.isBlank() || clientKey.length() > MAX_KEY_LENGTH) {
             throw new InvalidInput("", "case.idempotency-key", Map.of("max", MAX_KEY_LENGTH));
         }
         try {
-            return new IdempotencyKey(secret(actor, clientKey), JSON.writeValueAsBytes(List.of(service, entered)));
+            byte[] submission = JSON.writeValueAsBytes(List.of(applicant.personId(), service, entered));
+            return new IdempotencyKey(secret(actor, clientKey), submission);
         } catch (JsonProcessingException e) {
             throw new InvalidInput("", "field.text", Map.of());
         }
@@ -48,12 +50,12 @@ public final class IdempotencyKey {
         return new IdempotencyKey(request.getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
-    /** Returns the hexadecimal SHA-256 of the applicant and the caller's key. */
+    /** Returns the hexadecimal SHA-256 of the actor and the caller's key. */
     String hash() {
         return hex(Sha256.of(secret));
     }
 
-    /** Returns the {@link #hash()} for any submission by this applicant with the given key. */
+    /** Returns the {@link #hash()} for any submission by this actor with the given key. */
     public static String hash(Actor actor, String clientKey) {
         return hex(Sha256.of(secret(actor, clientKey)));
     }
@@ -63,7 +65,7 @@ public final class IdempotencyKey {
     }
 
     /**
-     * Returns the hexadecimal HMAC-SHA-256 of the service and form.
+     * Returns the hexadecimal HMAC-SHA-256 of the applicant, service and form.
      *
      * @param subjectKeys the keys of the form's data subjects, by person id
      */

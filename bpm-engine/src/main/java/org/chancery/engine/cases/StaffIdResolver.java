@@ -9,17 +9,18 @@ import org.chancery.engine.gate.RecordDigests;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.task.TaskAuthorizationSession;
 
 /**
  * Resolves the per-case key by which a record identifies the second person in an action. Readers of the audit trail
- * already see the actor, and get this staff member's id in the detail {@code personId}.
+ * already see the actor, and get this person's id in the detail {@code personId}.
  */
 final class StaffIdResolver {
 
     /** The JSON member that holds the key, by transition type. */
     private static final Map<String, String> KEY_MEMBER_BY_TYPE =
-            Map.of("assigned", "to", "delegated", "to", "stood-in", "for");
+            Map.of("assigned", "to", "delegated", "to", "stood-in", "for", "filed-on-behalf", "for");
 
     private StaffIdResolver() {}
 
@@ -32,6 +33,9 @@ final class StaffIdResolver {
         Map<Object, String> byKey = new HashMap<>();
         TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll())
                 .forEach(member -> byKey.put(RecordDigests.personKey(salt, member.personId()), member.personId()));
+        if (new CaseRepository(connection).findFiler(caseEntity.number()).isPresent()) {
+            byKey.put(RecordDigests.personKey(salt, caseEntity.applicant()), caseEntity.applicant());
+        }
         return steps.stream().map(step -> resolve(step, byKey)).toList();
     }
 

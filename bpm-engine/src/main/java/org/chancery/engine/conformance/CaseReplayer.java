@@ -167,6 +167,7 @@ final class CaseReplayer {
             case "stood-in" -> assignments.separation.recordSubstitution(step);
             case "message-received" -> checkOpening(step);
             case "party-joined" -> assignments.checkJoin(step);
+            case "filed-on-behalf" -> assignments.checkFiling(step, step.leaf() == firstLeaf);
             case "status" -> withdrawals.onStatus(step);
             case "application-withdrawn" -> {
                 withdrawals.check(step);

@@ -26,7 +26,8 @@ public final class KnownEventTypes {
             message-refused message-delivered message-returned nodes-proposed nodes-declined nodes-confirmed key-added
             key-retired key-compromised group-key-renewed voter-key-renewed node-key schema-created schema-changed
             state-hashed rows-restored changed party-joined invitation-replaced subject-erasure-requested
-            subject-erasure-declined subject-erasure-confirmed subject-erased application-withdrawn""";
+            subject-erasure-declined subject-erasure-confirmed subject-erased application-withdrawn
+            filed-on-behalf""";
 
     /** Those of the core and of the modules that this witness has installed. */
     public static final Set<String> ALL = Stream.concat(

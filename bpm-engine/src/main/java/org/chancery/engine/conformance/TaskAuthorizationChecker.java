@@ -2,13 +2,15 @@ package org.chancery.engine.conformance;
 
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.engine.conformance.RecordStep.StepActor;
 
 /**
  * Checks who completed a user task, as far as public records allow: their organisation, that they were the assignee,
- * and that they did not decide their own case. Records do not show whether a new party held an invitation.
+ * and that they did not decide their own case. Records do not show whether a new party held an invitation, or
+ * whether a clerk who applied for someone worked at the counter and had their consent.
  */
 final class TaskAuthorizationChecker {
 
@@ -21,6 +23,8 @@ final class TaskAuthorizationChecker {
     final SeparationOfDutiesChecker separation;
     /** The keys of those who have completed a department's task. */
     private final Set<String> officials = new HashSet<>();
+    /** The key of the clerk who applied on the applicant's behalf. */
+    private Optional<String> filer = Optional.empty();
 
     TaskAuthorizationChecker(ReplayedCaseState state, FindingCollector findings) {
         this.state = state;
@@ -60,8 +64,22 @@ final class TaskAuthorizationChecker {
         }
     }
 
+    /** Takes the applicant from the event, if the actor who has just started the case did so for another person. */
+    void checkFiling(RecordStep step, boolean firstRecord) {
+        String applicant = step.text("for");
+        Optional<String> clerk = step.actor().map(StepActor::key).filter(state.applicant::equals);
+        if (!firstRecord || clerk.isEmpty() || applicant.isEmpty() || applicant.equals(clerk.get())) {
+            findings.addDeviation(step, "", "filing-invalid", Map.of());
+        } else {
+            filer = clerk;
+            state.applicant = applicant;
+        }
+    }
+
     private boolean isParticipant(String person) {
-        return person.equals(state.applicant) || state.parties.containsValue(person);
+        return person.equals(state.applicant)
+                || filer.equals(Optional.of(person))
+                || state.parties.containsValue(person);
     }
 
     void checkCompletion(RecordStep step, ReplayedActivity activity) {

@@ -38,7 +38,7 @@ final class OpenTaskLoader {
     private static final String TASKS = """
             select t.ID_, t.NAME_, t.PROC_DEF_ID_, t.TASK_DEF_KEY_, t.ASSIGNEE_, t.CREATE_TIME_, t.DUE_DATE_,
               t.SUSPENSION_STATE_, t.PROC_INST_ID_, c.ROOT_ID_, c.NUMBER_, c.SERVICE_, c.DEFINITION_ID_, c.TITLE_,
-              c.APPLICANT_, c.JURISDICTION_, c.PROMISED_AT_, c.AT_RISK_AT_, c.PAUSED_AT_
+              c.APPLICANT_, c.FILED_BY_, c.JURISDICTION_, c.PROMISED_AT_, c.AT_RISK_AT_, c.PAUSED_AT_
             from ACT_RU_TASK t left join ACT_RU_EXECUTION e on e.ID_ = t.PROC_INST_ID_
               left join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_
             where t.PROC_DEF_ID_ is not null and t.ID_ in\s""";
@@ -50,6 +50,7 @@ final class OpenTaskLoader {
             String root,
             String caseDefinition,
             Optional<String> applicant,
+            Optional<String> filer,
             Optional<String> jurisdiction,
             Timing times) {}
 
@@ -114,6 +115,7 @@ final class OpenTaskLoader {
                 text(row, "ROOT_ID_"),
                 text(row, "DEFINITION_ID_"),
                 Optional.ofNullable(row.getString("APPLICANT_")),
+                Optional.ofNullable(row.getString("FILED_BY_")),
                 Optional.ofNullable(row.getString("JURISDICTION_")),
                 new Timing(
                         due, Jdbc.instant(row, "AT_RISK_AT_"), paused, row.getInt("SUSPENSION_STATE_") == SUSPENDED));
@@ -128,11 +130,13 @@ final class OpenTaskLoader {
         return text(row, column).intern();
     }
 
-    /** Loads the person ids of the applicant and the parties, by case number. */
+    /** Loads the person ids of the applicant, the clerk who applied for them and the parties, by case number. */
     private static Map<String, Set<String>> loadParticipants(Connection connection, List<TaskRow> found) {
         Map<String, Set<String>> persons = new HashMap<>();
         found.forEach(one -> persons.put(
-                one.task().caseNumber(), new HashSet<>(one.applicant().stream().toList())));
+                one.task().caseNumber(),
+                Stream.concat(one.applicant().stream(), one.filer().stream())
+                        .collect(Collectors.toCollection(HashSet::new))));
         if (!persons.isEmpty()) {
             Jdbc.query(
                     connection,

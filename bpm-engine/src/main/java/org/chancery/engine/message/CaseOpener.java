@@ -13,6 +13,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
 import org.chancery.engine.cases.CaseStarter;
+import org.chancery.engine.cases.OpeningAllowance;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.PersonalValue;

@@ -14,6 +14,7 @@ import org.chancery.engine.RecordId;
 import org.chancery.engine.TemplateDescriptor;
 import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.admin.ServiceSuspensionRepository;
+import org.chancery.engine.cases.OpeningAllowance;
 import org.chancery.engine.cases.ServiceTaskContext;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.LookupExtension;

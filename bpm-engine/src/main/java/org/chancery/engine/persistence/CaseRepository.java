@@ -70,6 +70,16 @@ public record CaseRepository(Connection connection) {
                 .findFirst();
     }
 
+    public void updateFiler(String number, String personId) {
+        Jdbc.update(connection, "update CH_CASE set FILED_BY_ = ? where NUMBER_ = ?", personId, number);
+    }
+
+    /** Returns the person id of the clerk who submitted the case on the applicant's behalf, if one did. */
+    public Optional<String> findFiler(String number) {
+        String sql = "select FILED_BY_ from CH_CASE where NUMBER_ = ? and FILED_BY_ is not null";
+        return Jdbc.first(connection, sql, row -> row.getString(1), number);
+    }
+
     public void updateTitle(String number, String title) {
         Jdbc.update(connection, "update CH_CASE set TITLE_ = ? where NUMBER_ = ?", title, number);
     }

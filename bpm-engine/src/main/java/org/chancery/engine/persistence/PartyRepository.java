@@ -29,10 +29,14 @@ public record PartyRepository(Connection connection) {
         return Jdbc.first(connection, sql, row -> row.getString(1), caseNumber, personId);
     }
 
-    /** Returns the person ids of the applicant and the parties, none of whom may work on the case for an office. */
+    /**
+     * Returns the person ids of the applicant, the parties and the clerk who applied at the counter, none of whom may work
+     * on the case for an office.
+     */
     public Set<String> findParticipants(CaseEntity file) {
         Set<String> persons = new HashSet<>(findJoined(file.number()).values());
         persons.add(file.applicant());
+        new CaseRepository(connection).findFiler(file.number()).ifPresent(persons::add);
         return persons;
     }
 

@@ -24,16 +24,53 @@ public interface CrossShardCaseService extends CaseService, CrossShardService {
             .thenComparing(Summary::number)
             .reversed();
 
-    /** The target shard verifies that it owns the jurisdiction, since this node's routing may be stale. */
     @Override
     default String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey) {
+        return submit(
+                actor,
+                actor,
+                service,
+                form,
+                idempotencyKey,
+                cases -> cases.start(actor, service, form, idempotencyKey));
+    }
+
+    /** Checks the applicant's account here, because only the main shard has accounts. */
+    @Override
+    default String startOnBehalf(
+            Actor clerk, Actor applicant, String service, Map<String, Object> form, String idempotencyKey) {
+        clerk.requireCounter();
+        if (shards().main()
+                .accounts()
+                .findByPersonId(applicant.personId())
+                .filter(account -> account.isEnabledCitizen() && account.actor().equals(applicant))
+                .isEmpty()) {
+            throw new EngineException.NotPermitted("case.counter-no-citizen", Map.of());
+        }
+        return submit(
+                clerk,
+                applicant,
+                service,
+                form,
+                idempotencyKey,
+                cases -> cases.startOnBehalf(clerk, applicant, service, form, idempotencyKey));
+    }
+
+    /** The target shard verifies that it owns the jurisdiction, since this node's routing may be stale. */
+    private String submit(
+            Actor actor,
+            Actor applicant,
+            String service,
+            Map<String, Object> form,
+            String idempotencyKey,
+            Function<CaseService, String> start) {
         Function<Engine, String> submit = owner -> {
             Optional<Engine> previous = findPreviousSubmission(owner, actor, idempotencyKey);
             if (previous.isEmpty()) {
-                shards().applicants().requireNotErased(actor.personId());
+                shards().applicants().requireNotErased(applicant.personId());
             }
-            String number = previous.orElse(owner).cases().start(actor, service, form, idempotencyKey);
-            CaseExtension.installed().forEach(module -> module.afterSubmission(shards(), actor, number));
+            String number = start.apply(previous.orElse(owner).cases());
+            CaseExtension.installed().forEach(module -> module.afterSubmission(shards(), applicant, number));
             return number;
         };
         try {

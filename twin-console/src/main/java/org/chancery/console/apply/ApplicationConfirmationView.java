@@ -7,69 +7,96 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.HasUrlParameter;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
+import java.util.Map;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.PublicCaseService;
 
 /** Confirms an application with its case number, next steps and due dates. The URL can be bookmarked. */
 @Route("applied")
-@RolesAllowed("APPLICANT")
+@RolesAllowed({"APPLICANT", "CLERK"})
 public class ApplicationConfirmationView extends AbstractConsoleView implements HasUrlParameter<String> {
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
     private final transient DateTimeFormats time;
+    private final transient DisplayNameResolver people;
 
-    public ApplicationConfirmationView(Engine engine, ModelTextCache texts, DateTimeFormats time) {
+    public ApplicationConfirmationView(
+            Engine engine, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people) {
         super("applied.title");
         this.engine = engine;
         this.texts = texts;
         this.time = time;
+        this.people = people;
     }
 
+    /** Uses only what the tracking code discloses, because a counter clerk may not see the case. */
     @Override
     public void setParameter(BeforeEvent event, String number) {
-        CaseService.View view = engine.cases().view(CurrentUser.actor(), number);
-        CaseService.Summary summary = view.summary();
+        PublicCaseService tracking = engine.service(PublicCaseService.class);
+        Actor user = CurrentUser.actor();
+        String code =
+                tracking.findTrackingCode(user, number).orElseThrow(() -> new EngineException.NotFound("case", number));
+        CaseService.Summary summary = tracking.track(number, code);
+        boolean atCounter = engine.cases()
+                .findCounterFiling(user, number)
+                .filter(filing -> filing.clerk().equals(user.personId()))
+                .isPresent();
         removeAll();
-        Paragraph caption = new Paragraph(t("applied.number"));
-        Span value = Widgets.styled(new Span(number), "case-number");
-        Div panel = Widgets.box("confirmation", new H1(t("applied.title")), caption, value);
-        engine.service(PublicCaseService.class)
-                .findTrackingCode(CurrentUser.actor(), number)
-                .ifPresent(code -> panel.add(new Paragraph(t("track.code")), Widgets.span("tracking-code", code)));
+        Div panel = Widgets.box(
+                "confirmation",
+                new H1(t("applied.title")),
+                new Paragraph(t(atCounter ? "counter.number" : "applied.number")),
+                Widgets.span("case-number", number),
+                new Paragraph(t("track.code")),
+                Widgets.span("tracking-code", code));
         panel.getElement().setAttribute("role", "status");
-        add(panel, new H2(t("applied.next")));
+        add(panel);
+        if (atCounter) {
+            CounterFilingNote names = new CounterFilingNote(engine.cases(), people);
+            names.show(summary, true);
+            add(names, new Paragraph(t("counter.hand-over")));
+        }
+        add(new H2(t(atCounter ? "counter.tell" : "applied.next")));
         summary.promised()
                 .ifPresent(promised -> add(paragraph("lead", t("applied.by", time.longDate(promised, getLocale())))));
-        add(nextSteps(view.definitionId()));
+        Map<String, String> serviceTexts = engine.models().services().stream()
+                .filter(service -> service.key().equals(summary.service()))
+                .findFirst()
+                .map(service -> texts.get(service.definitionId(), getLocale()))
+                .orElse(Map.of());
+        add(nextSteps(serviceTexts));
         summary.statutory()
                 .ifPresent(limit -> add(paragraph("hint", t("applied.statutory", time.longDate(limit, getLocale())))));
         add(
                 new Paragraph(t("applied.action-needed")),
-                new Paragraph(PortalPaths.link(PortalPaths.TRACK, t("applied.track"))),
-                new Paragraph(new Anchor("notifications", t("notices.elsewhere"))));
-        RouterLink follow = new RouterLink(t("applied.follow"), CaseView.class, number);
-        follow.addClassNames("action", "primary");
-        add(follow);
+                new Paragraph(PortalPaths.link(PortalPaths.TRACK, t("applied.track"))));
+        if (atCounter) {
+            add(Widgets.styled(new RouterLink(t("counter.next"), CounterView.class), "action", "primary"));
+        } else {
+            add(new Paragraph(new Anchor("notifications", t("notices.elsewhere"))));
+            add(Widgets.styled(new RouterLink(t("applied.follow"), CaseView.class, number), "action", "primary"));
+        }
     }
 
     /** Lists the service's texts {@code next.1}, {@code next.2} …, or the default steps if it has none. */
-    private OrderedList nextSteps(String definitionId) {
-        var serviceTexts = texts.get(definitionId, getLocale());
+    private OrderedList nextSteps(Map<String, String> serviceTexts) {
         OrderedList list = new OrderedList();
         for (int step = 1; serviceTexts.containsKey("next." + step); step++) {
             list.add(new ListItem(serviceTexts.get("next." + step)));

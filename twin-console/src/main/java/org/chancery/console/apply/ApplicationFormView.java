@@ -1,5 +1,6 @@
 package org.chancery.console.apply;
 
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.QueryParameters;
 import org.chancery.engine.EngineException;
 import java.util.Optional;
@@ -32,7 +33,7 @@ import org.chancery.engine.ModelService;
  * by another node.
  */
 @Route("apply/form")
-@RolesAllowed("APPLICANT")
+@RolesAllowed({"APPLICANT", "CLERK"})
 public class ApplicationFormView extends AbstractConsoleView implements HasUrlParameter<String>, ApplicationWizard.Host {
 
     private final transient Engine engine;
@@ -40,6 +41,7 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
     private final transient ErrorMessages errors;
     private transient ModelService.Service service;
     private transient ApplicationSteps steps;
+    private transient ApplicationSubmitter submitter;
     private transient Location location;
     private ApplicationWizard form;
 
@@ -55,6 +57,7 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
         QueryParameters parameters = event.getLocation().getQueryParameters();
         Location anyStep = new Location(event.getLocation().getPath(), parameters.excluding(STEP_PARAMETER));
         if (location == null || !location.getPathWithQueryParameters().equals(anyStep.getPathWithQueryParameters())) {
+            submitter = ApplicationSubmitter.of(engine, event, key);
             open(key);
             location = anyStep;
         }
@@ -75,14 +78,17 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
         steps = new ApplicationSteps(
                 engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
         Optional<ApplicationDraftService.Draft> draft = findDraft();
-        Map<String, Object> values = steps.prefill(CurrentUser.get().account());
+        Map<String, Object> values = steps.prefill(submitter.accountValues());
         draft.ifPresent(saved -> values.putAll(saved.values()));
         form = new ApplicationWizard(errors, steps, values, texts.get(service.definitionId(), getLocale()), this);
         form.connectTo(engine.documents());
-        form.offerSaving();
+        if (submitter.isForSelf()) {
+            form.offerSaving();
+        }
         form.offerExample(key);
         removeAll();
         add(Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back"), new H1(title));
+        submitter.banner().ifPresent(this::add);
         draft.ifPresent(saved -> add(Widgets.hint(t("apply.resumed"))));
         add(form, Widgets.hint(t("apply.lead")));
     }
@@ -102,7 +108,7 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
 
     @Override
     public void submit(Map<String, Object> values) {
-        String number = engine.cases().start(CurrentUser.actor(), service.key(), values, form.idempotencyKey());
+        String number = submitter.submit(service.key(), values, form.idempotencyKey());
         deleteDraft();
         form.attachFiles(number, failures -> UI.getCurrent()
                 .navigate(ApplicationConfirmationView.class, number)
@@ -110,7 +116,7 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
                 .ifPresent(confirmation -> confirmation.addComponentAsFirst(MessageBanner.problem(
                         t("apply.files-failed"),
                         String.join(" ", failures),
-                        new Anchor("case/" + number + "?tab=documents", t("apply.files-retry"))))));
+                        submitter.isForSelf() ? new Anchor("case/" + number + "?tab=documents", t("apply.files-retry")) : new Paragraph(t("counter.files-retry"))))));
     }
 
     /** Files are not saved, so neither are their names. */
@@ -129,6 +135,9 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
     }
 
     private Optional<ApplicationDraftService.Draft> findDraft() {
+        if (!submitter.isForSelf()) {
+            return Optional.empty();
+        }
         return drafts().list(CurrentUser.actor()).stream()
                 .filter(draft -> draft.service().equals(service.key()))
                 .findFirst();

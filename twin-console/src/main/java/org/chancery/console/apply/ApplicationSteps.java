@@ -88,12 +88,12 @@ final class ApplicationSteps {
                 .orElse(count());
     }
 
-    /** Returns the values of the fields with the property {@code fromAccount}. */
-    Map<String, Object> prefill(UserAccount account) {
-        Map<String, String> known = Map.of(
-                "name", DisplayNameResolver.name(account, MessageBundles.CHINESE).orElse(""),
-                "identifier", account.profile().verifiedIdentifier(),
-                "email", account.username().contains("@") ? account.username() : "");
+    /**
+     * Returns the values of the fields with the property {@code fromAccount}.
+     *
+     * @param known the account's values, by that property's value
+     */
+    Map<String, Object> prefill(Map<String, String> known) {
         Map<String, Object> values = new HashMap<>();
         fieldsOf(schema).forEach(field -> values.put(
                 key(field), known.getOrDefault(field.at("/properties/fromAccount").asString(""), "")));

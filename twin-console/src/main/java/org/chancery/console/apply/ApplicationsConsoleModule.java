@@ -1,17 +1,44 @@
 package org.chancery.console.apply;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.NavigationItem;
+import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.springframework.context.annotation.Configuration;
 
-/** Adds withdrawal to the case page. */
+/** Adds the counter to the menu of counter staff, and counter filings and withdrawal to the case page. */
 @Configuration(proxyBeanMethods = false)
-record ApplicationsConsoleModule(Engine engine, ErrorMessages errors) implements ConsoleModule {
+record ApplicationsConsoleModule(Engine engine, DisplayNameResolver people, ErrorMessages errors)
+        implements ConsoleModule {
+
+    @Override
+    public List<NavigationItem> navigationItems() {
+        NavigationItem counter = new NavigationItem(
+                "counter.title", CounterView.PATH, NavigationItem.Group.WORK, "apply", Set.of(Actor.Role.CLERK));
+        return counterClerk().isPresent() ? List.of(counter) : List.of();
+    }
+
+    /** A clerk in no other group has no tasks, so they start at the counter. */
+    @Override
+    public Map<Actor.Role, String> homePages() {
+        return counterClerk().filter(clerk -> clerk.groups().size() == 1).isPresent()
+                ? Map.of(Actor.Role.CLERK, CounterView.PATH)
+                : Map.of();
+    }
 
     @Override
     public List<ConsoleModule.CasePanel> casePanels() {
-        return List.of(new WithdrawalPanel(engine.cases(), errors));
+        return List.of(new CounterFilingNote(engine.cases(), people), new WithdrawalPanel(engine.cases(), errors));
+    }
+
+    private static Optional<Actor> counterClerk() {
+        return CurrentUser.find().map(user -> user.account().actor()).filter(Actor::worksAtCounter);
     }
 }

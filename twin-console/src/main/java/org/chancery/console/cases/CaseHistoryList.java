@@ -135,13 +135,19 @@ class CaseHistoryList extends Div {
         return link;
     }
 
-    /** Names the other person in a step: the task's recipient, or the person a substitute acted for. */
+    /** Names the other person in a step: the task's recipient, or the person a substitute or counter clerk acted for. */
     private String otherPersonSuffix(CaseService.Step step) {
         if (!(step.details().get("personId") instanceof String person)) {
             return "";
         }
         String name = people.name(person, getLocale()).orElseGet(() -> getTranslation(people.placeholderKey(person)));
-        return getTranslation(step.transition().equals("stood-in") ? "trail.for" : "trail.to", name);
+        return getTranslation(
+                switch (step.transition()) {
+                    case "stood-in" -> "trail.for";
+                    case "filed-on-behalf" -> "trail.applicant";
+                    default -> "trail.to";
+                },
+                name);
     }
 
     private String actorName(CaseService.Step step) {

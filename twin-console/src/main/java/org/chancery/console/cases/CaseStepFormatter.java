@@ -39,6 +39,7 @@ record CaseStepFormatter(
             "assigned",
             "delegated",
             "stood-in",
+            "filed-on-behalf",
             "application-withdrawn",
             "party-joined",
             "invitation-replaced",

@@ -35,6 +35,7 @@ public final class DemoAccounts {
 
     public static final List<DemoUser> ALL = List.of(
             new DemoUser("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
+            new DemoUser("counter", "丁悦", "Ding Yue", "office", Role.CLERK, Set.of("office-counter")),
             clerk("registrar", "王敏", "Wang Min", "amr"),
             clerk("registrar2", "李明", "Li Ming", "amr"),
             new DemoUser("supervisor", "张华", "Zhang Hua", "amr", Role.SUPERVISOR, Set.of("amr")),

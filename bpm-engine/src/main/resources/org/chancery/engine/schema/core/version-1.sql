@@ -19,6 +19,7 @@ create table CH_CASE (
     PAUSED_AT_ bigint,
     CLOSED_LATE_AT_ bigint,
     JURISDICTION_ varchar(64),
+    FILED_BY_ varchar(64),
     primary key (NUMBER_)
 );
 create unique index CH_CASE_IDEMPOTENCY on CH_CASE (IDEMPOTENCY_KEY_);

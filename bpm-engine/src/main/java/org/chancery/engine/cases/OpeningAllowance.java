@@ -1,4 +1,4 @@
-package org.chancery.engine.message;
+package org.chancery.engine.cases;
 
 import java.sql.Connection;
 import java.util.List;
@@ -15,23 +15,18 @@ public record OpeningAllowance(int generation, int used) {
     private static final List<Integer> BY_GENERATION = List.of(100, 10, 2, 1, 1);
     private static final String REGISTER = "case-openings";
 
-    static OpeningAllowance find(Connection connection, String caseNumber) {
+    public static OpeningAllowance find(Connection connection, String caseNumber) {
         Optional<String[]> row =
                 new RegisterRepository(connection).find(REGISTER, caseNumber).map(text -> text.split(" "));
         return row.map(parts -> new OpeningAllowance(Integer.parseInt(parts[0]), Integer.parseInt(parts[1])))
                 .orElse(new OpeningAllowance(0, 0));
     }
 
-    /** Returns whether another case has opened this one. */
-    public static boolean isOpenedByCase(Connection connection, String caseNumber) {
-        return find(connection, caseNumber).generation() > 0;
-    }
-
-    boolean isSpent() {
+    public boolean isSpent() {
         return generation >= BY_GENERATION.size() || used >= BY_GENERATION.get(generation);
     }
 
-    void save(Connection connection, String caseNumber) {
+    public void save(Connection connection, String caseNumber) {
         RegisterRepository rows = new RegisterRepository(connection);
         if (!rows.putIfAbsent(REGISTER, caseNumber, generation + " " + used)) {
             rows.replace(REGISTER, caseNumber, generation + " " + used);

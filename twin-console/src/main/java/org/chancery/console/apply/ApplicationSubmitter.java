@@ -1,0 +1,83 @@
+package org.chancery.console.apply;
+
+import org.chancery.console.shell.MessageBundles;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.router.BeforeEvent;
+import com.vaadin.flow.router.QueryParameters;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.UserAccount;
+
+/**
+ * Submits an application for the user, or for the citizen whom they serve at the counter.
+ *
+ * @param citizen empty if the user applies for themselves
+ */
+record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
+
+    /** The query parameter with the citizen's person id. It is in the URL so that two tabs cannot mix up applicants. */
+    static final String APPLICANT = "for";
+
+    /**
+     * Reads whom the form is for. Counter staff who have not identified anyone are forwarded to do so.
+     *
+     * @throws EngineException.NotPermitted if the user may not apply for that person
+     */
+    static ApplicationSubmitter of(Engine engine, BeforeEvent event, String service) {
+        Actor user = CurrentUser.actor();
+        Optional<String> personId = event.getLocation().getQueryParameters().getSingleParameter(APPLICANT);
+        if (personId.isPresent() || !user.hasRole(Actor.Role.APPLICANT)) {
+            user.requireCounter();
+            if (personId.isEmpty()) {
+                event.forwardTo(CounterView.class, QueryParameters.of(CounterView.SERVICE, service));
+            }
+        }
+        return new ApplicationSubmitter(
+                engine,
+                personId.map(id -> engine.accounts()
+                        .findByPersonId(id)
+                        .filter(UserAccount::isEnabledCitizen)
+                        .orElseThrow(() -> new EngineException.NotPermitted("case.counter-no-citizen", Map.of()))));
+    }
+
+    boolean isForSelf() {
+        return citizen.isEmpty() && CurrentUser.actor().hasRole(Actor.Role.APPLICANT);
+    }
+
+    /** Returns what a form may take from the applicant's account. A clerk gets only the name, which they have typed. */
+    Map<String, String> accountValues() {
+        UserAccount account = citizen.orElseGet(() -> CurrentUser.get().account());
+        String name = DisplayNameResolver.name(account, MessageBundles.CHINESE).orElse("");
+        return isForSelf()
+                ? Map.of(
+                        "name", name,
+                        "identifier", account.profile().verifiedIdentifier(),
+                        "email", account.username().contains("@") ? account.username() : "")
+                : Map.of("name", name);
+    }
+
+    /** Returns the reminder of whom the form is for, if that is not the user. */
+    Optional<Component> banner() {
+        UI ui = UI.getCurrent();
+        return citizen.map(account -> MessageBanner.note(
+                ui.getTranslation(
+                        "counter.for",
+                        DisplayNameResolver.name(account, ui.getLocale()).orElse("")),
+                ui.getTranslation("counter.for.text")));
+    }
+
+    /** @return the case number */
+    String submit(String service, Map<String, Object> values, String idempotencyKey) {
+        Actor user = CurrentUser.actor();
+        return citizen.isPresent()
+                ? engine.cases().startOnBehalf(user, citizen.get().actor(), service, values, idempotencyKey)
+                : engine.cases().start(user, service, values, idempotencyKey);
+    }
+}
