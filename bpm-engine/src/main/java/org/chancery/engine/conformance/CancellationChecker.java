@@ -38,14 +38,16 @@ final class CancellationChecker {
         }
         Optional<ReplayedActivity> activity =
                 state.activity(step.instance()).or(() -> Optional.ofNullable(recordState.removed.get(step.instance())));
-        if (activity.isEmpty() && step.instance().isEmpty() && (wasWaitingToken(step) || tryCancelPausedToken(step))) {
+        if (activity.isEmpty()
+                && step.instance().isEmpty()
+                && (wasWaitingToken(step) || lostItsTag(step) || tryCancelPausedToken(step))) {
             return;
         }
         if (activity.isEmpty() && step.instance().isEmpty()) {
             activity = starter.apply(step);
             activity.ifPresent(state::open);
         } else if (activity.isEmpty() && !(state.isCompensating() && trySelfCompensation(step))) {
-            findings.addDeviation(step, step.element(), state.ended ? "after-end" : "not-begun", Map.of());
+            reportUnknownInstance(step);
         }
         activity.ifPresent(cancelled -> {
             markRemoved(cancelled);
@@ -55,10 +57,31 @@ final class CancellationChecker {
         });
     }
 
+    /** An ended subprocess gets an unrecorded instance while it is compensated, which is cancelled with its parent. */
+    private void reportUnknownInstance(RecordStep step) {
+        String code = state.ended ? "after-end" : "not-begun";
+        Runnable report = () -> findings.addDeviation(step, step.element(), code, Map.of());
+        state.findCompensable(step.node())
+                .ifPresentOrElse(
+                        ended -> recordState.deferredFindings.add(new RecordCheckState.DeferredFinding(
+                                ended, ended.node, recordState.cancellationCauses.size(), report)),
+                        report);
+    }
+
     private boolean wasWaitingToken(RecordStep step) {
         return recordState.interventions.stream()
                 .anyMatch(intervention -> intervention instanceof ReplayedModification modification
                         && modification.consumeCancelledToken(step.node()));
+    }
+
+    /**
+     * When the engine discards a subprocess that could still be compensated, it records that under the tag of an open
+     * activity. That activity is then already cancelled, and its own event follows without a tag.
+     */
+    private boolean lostItsTag(RecordStep step) {
+        return recordState.cancelled.stream()
+                .anyMatch(earlier -> earlier.activity().node.id().equals(step.node())
+                        && !earlier.step().node().equals(step.node()));
     }
 
     /**

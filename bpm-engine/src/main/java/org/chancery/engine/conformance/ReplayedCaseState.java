@@ -139,6 +139,13 @@ final class ReplayedCaseState {
         compensable.removeIf(ended -> ended.isWithin(scope));
     }
 
+    /** Finds an ended subprocess or multi-instance body of this element that had something to compensate. */
+    Optional<ReplayScope> findCompensable(String element) {
+        return compensable.stream()
+                .filter(scope -> scope.node.id().equals(element))
+                .findFirst();
+    }
+
     /** Finds the ended subprocess that is now compensating itself and registers it under this tag too. */
     Optional<ReplayScope> reopenForSelfCompensation(String tag, String element) {
         Optional<ReplayScope> found = compensable.stream()

@@ -71,7 +71,8 @@ final class ScriptedEngineFixture implements AutoCloseable {
             case "message" -> deliverEvent("message", words[1], words.length > 2 ? words[2] : "");
             case "signal" -> node.engine.getRuntimeService().signalEventReceived(words[1]);
             case "set" -> node.engine.getRuntimeService().setVariable(instance, words[1], parseValue(words[2]));
-            case "delete" -> node.engine.getRuntimeService().deleteProcessInstance(instance, "withdrawn");
+            case "delete" ->
+                node.engine.getRuntimeService().deleteProcessInstance(instance, "withdrawn", true, true, true, false);
             case "error" -> {
                 Task task = task(words[1]);
                 node.engine.getTaskService().handleBpmnError(task.getId(), words[2]);
