@@ -35,7 +35,6 @@ public final class DemoAccounts {
 
     public static final List<DemoUser> ALL = List.of(
             new DemoUser("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
-            new DemoUser("counter", "丁悦", "Ding Yue", "office", Role.CLERK, Set.of("office-counter")),
             clerk("registrar", "王敏", "Wang Min", "amr"),
             clerk("registrar2", "李明", "Li Ming", "amr"),
             new DemoUser("supervisor", "张华", "Zhang Hua", "amr", Role.SUPERVISOR, Set.of("amr")),
@@ -45,6 +44,7 @@ public final class DemoAccounts {
             clerk("medical", "周杰", "Zhou Jie", "nhsa"),
             clerk("fund", "吴霞", "Wu Xia", "hpf"),
             clerk("bank", "郑涛", "Zheng Tao", "bank"),
+            new DemoUser("counter", "丁悦", "Ding Yue", "office", Role.CLERK, Set.of("office-counter")),
             new DemoUser("hotline", "许诺", "Xu Nuo", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
             new DemoUser("hotline2", "韩雪", "Han Xue", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
             new DemoUser("analyst", "林青", "Lin Qing", "office", Role.ANALYST, Set.of()),
