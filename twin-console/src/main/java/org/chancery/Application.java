@@ -44,6 +44,10 @@ import org.springframework.context.annotation.Import;
         value = "@fontsource-variable/noto-sans-sc",
         version = "5.3.1",
         assets = {"wght.css:typeface", "LICENSE:typeface", "files/*:typeface/files"})
+@NpmPackage(
+        value = "@fontsource-variable/source-sans-3",
+        version = "5.3.1",
+        assets = {"LICENSE:typeface/latin", "files/source-sans-3-latin-wght-normal.woff2:typeface/latin"})
 @StyleSheet("assets/typeface/wght.css")
 @StyleSheet(Lumo.STYLESHEET)
 @StyleSheet("console/tokens.css")

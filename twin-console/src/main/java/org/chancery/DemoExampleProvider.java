@@ -1,16 +1,17 @@
 package org.chancery;
 
-import org.chancery.console.form.FormExampleProvider;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.chancery.console.form.FormExampleProvider;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.scenario.ScenarioExampleFinder;
 import org.chancery.processes.ShippedPacks;
 import org.springframework.context.annotation.Profile;
-import org.chancery.engine.form.FormSchema;
-import java.util.LinkedHashMap;
-import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.json.JsonMapper;
+
 /** Takes a form's example data from the scenarios of the shipped packs. */
 @Profile("demo")
 class DemoExampleProvider implements FormExampleProvider {

@@ -1,11 +1,12 @@
 package org.chancery.engine;
 
-import java.time.Instant;
-import java.util.Map;
-import java.util.List;
-import java.time.Duration;
 import static org.chancery.engine.Actor.Role.APPLICANT;
 import static org.chancery.engine.Permission.Check.SELF;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Keeps an applicant's unsent applications, one per service. Thread-safe.

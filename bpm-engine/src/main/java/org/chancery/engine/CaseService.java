@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.Actor.Role.CLERK;
 import static org.chancery.engine.Actor.Role.APPLICANT;
 import static org.chancery.engine.Actor.Role.CLERK;
 import static org.chancery.engine.Permission.Check.OBJECT;

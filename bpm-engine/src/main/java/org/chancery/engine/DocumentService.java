@@ -65,7 +65,8 @@ public interface DocumentService {
     DocumentPolicy policy();
 
     /**
-     * Adds a document to an open case. Restricted to the applicant and departments that have or had a task in it.
+     * Adds a document to an open case. Restricted to the applicant and departments that have or had a task in it. For 15
+     * minutes, the clerk who applied at the counter may add documents as the applicant's.
      *
      * @param name the file name; its extension is corrected to match the content
      * @param about {@linkplain Party#id ids} of the {@linkplain DocumentSet#parties parties} whose erasure also erases

@@ -1,15 +1,16 @@
 package org.chancery.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.sql.SQLException;
+
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.persistence.Jdbc;
-import java.util.Map;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the ownership and lifetime of unsent applications. */
 abstract class ApplicationDraftChecks extends AbstractCaseDocumentChecks {
@@ -24,11 +25,17 @@ abstract class ApplicationDraftChecks extends AbstractCaseDocumentChecks {
     void draftIsPrivateUnvalidatedAndReplacedByTheNextOne() {
         drafts.save(applicant, "licence", Map.of("company", "first"));
         drafts.save(applicant, "licence", Map.of("capital", "not a number"));
-        assertRejected("document.draft-too-long", () -> drafts.save(applicant, "licence", Map.of("plans", "x".repeat(200_000))));
+        assertRejected(
+                "document.draft-too-long",
+                () -> drafts.save(applicant, "licence", Map.of("plans", "x".repeat(200_000))));
 
-        assertThat(drafts.list(applicant)).singleElement().extracting(ApplicationDraftService.Draft::values).isEqualTo(Map.of("capital", "not a number"));
+        assertThat(drafts.list(applicant))
+                .singleElement()
+                .extracting(ApplicationDraftService.Draft::values)
+                .isEqualTo(Map.of("capital", "not a number"));
         assertThat(publicRecord(ledgerSize() - 1)).doesNotContain("licence", "capital");
-        assertThat(drafts.list(new Actor("p-other", "public", applicant.roles(), Set.of()))).isEmpty();
+        assertThat(drafts.list(new Actor("p-other", "public", applicant.roles(), Set.of())))
+                .isEmpty();
         assertRejected("case.applicants-only", () -> drafts.save(newClerk(), "licence", Map.of()));
 
         drafts.delete(applicant, "licence");
@@ -43,7 +50,9 @@ abstract class ApplicationDraftChecks extends AbstractCaseDocumentChecks {
             String sql = "select KEY_ID_ from CH_APPLICATION_DRAFT where PERSON_ID_ = ?";
             keyId = Jdbc.strings(connection, sql, applicant.personId()).getFirst();
         }
-        fixture.runWithClockOffset(ApplicationDraftService.RETENTION, () -> assertThat(drafts.list(applicant)).isEmpty());
+        fixture.runWithClockOffset(
+                ApplicationDraftService.RETENTION,
+                () -> assertThat(drafts.list(applicant)).isEmpty());
         assertThat(node.keys.isErased(keyId)).isFalse();
 
         fixture.runWithClockOffset(Duration.ofHours(-2), () -> drafts.delete(applicant, "licence"));

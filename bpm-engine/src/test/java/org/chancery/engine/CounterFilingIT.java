@@ -94,6 +94,24 @@ class CounterFilingIT {
     }
 
     @Test
+    void clerkAddsTheApplicantsFilesButCannotOpenThem() {
+        String number = file(counter, applicant);
+        DocumentService documents = office.engine.documents();
+        byte[] lease = DocumentFixture.pdf("lease", 100);
+
+        String id = documents.attach(counter, number, "lease.pdf", lease);
+
+        assertThat(documents.content(applicant, number, id).bytes()).isEqualTo(lease);
+        assertThat(cases.auditTrail(applicant, number))
+                .filteredOn(step -> step.transition().equals("attached"))
+                .extracting(CaseService.Step::actor)
+                .containsExactly(counter.personId());
+        assertThatThrownBy(() -> documents.content(counter, number, id)).isInstanceOf(EngineException.NotFound.class);
+        assertThatThrownBy(() -> documents.attach(clerk("office", "office-counter"), number, "other.pdf", lease))
+                .isInstanceOf(EngineException.NotFound.class);
+    }
+
+    @Test
     void clerkWhoFiledMayNotDecide() {
         Actor both = clerk("amr", "amr", "amr-counter");
         String number = file(both, applicant);

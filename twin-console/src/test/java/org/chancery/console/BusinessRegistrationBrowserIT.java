@@ -100,7 +100,8 @@ class BusinessRegistrationBrowserIT {
 
     /** Fills in the whole application, up to the review. */
     static FormJsPage fill(FormJsPage form, String company) {
-        return fillRest(fillPeople(fillCompany(form, company), "650102199003074516").next());
+        return fillRest(
+                fillPeople(fillCompany(form, company), "650102199003074516").next());
     }
 
     /** Completes the steps before the one about people. */
@@ -126,7 +127,8 @@ class BusinessRegistrationBrowserIT {
 
     /** Completes the steps after the one about people. */
     static FormJsPage fillRest(FormJsPage form) {
-        return form.texts(Map.of("shareholderName", "陈思远", "shareholderId", "650102199003074516", "shareholderShare", "100"))
+        return form.texts(Map.of(
+                        "shareholderName", "陈思远", "shareholderId", "650102199003074516", "shareholderShare", "100"))
                 .next()
                 .tick("小规模纳税人")
                 .text("staffExpected", "12")

@@ -63,14 +63,14 @@ class CounterAndWithdrawalIT {
         assertThat(clerk.locator(".field-error")).containsText("没有用户名和姓名均相符");
         screens.check(clerk, "counter", "zh-CN");
         identify(clerk, "other@example.org", "李云杉");
-        new FormJsPage(clerk).text("address", "示范路1号");
+        new FormJsPage(clerk).text("companyName", "乌鲁木齐红柳");
 
         clerk.locator(".navigation a[href=counter]").click();
         identify(clerk, "founder", "陈思远");
         assertThat(clerk.locator(".notice-title")).hasText("您正在为陈思远代办申请");
         FormJsPage form = new FormJsPage(clerk);
-        assertThat(clerk.locator("input[id$='-address']")).isEmpty();
-        BusinessRegistrationBrowserIT.fill(form, "650102199003074516");
+        assertThat(clerk.locator("input[id$='-companyName']")).isEmpty();
+        BusinessRegistrationBrowserIT.fill(form, "乌鲁木齐云杉软件有限公司");
         form.submitUntil(clerk.locator(".confirmation"));
 
         String number = clerk.locator(".confirmation .case-number").textContent();

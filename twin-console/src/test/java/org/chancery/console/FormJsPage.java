@@ -1,9 +1,10 @@
 package org.chancery.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import com.microsoft.playwright.options.WaitForSelectorState;
+
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import java.util.Map;
 
 /** Fills in a submittable form-js form as a user would. Fields are identified by key, options by their label. */

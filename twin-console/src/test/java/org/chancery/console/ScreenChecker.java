@@ -161,6 +161,7 @@ public final class ScreenChecker {
                     if (node.nodeType === Node.TEXT_NODE) said.push(node.data);
                     if (node.nodeType !== Node.ELEMENT_NODE) return;
                     if (['CODE', 'PRE', 'SCRIPT', 'STYLE', 'TEXTAREA'].includes(node.tagName)) return;
+                    if (node.getAttribute('translate') === 'no') return;
                     for (const name of ['aria-label', 'title', 'placeholder', 'alt']) {
                       if (node.hasAttribute(name)) said.push(node.getAttribute(name));
                     }

@@ -3,6 +3,7 @@ package org.chancery.engine.documents;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.chancery.engine.RecordId;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
 
 /**
  * Stores the documents of cases. The applicant may open all but those of parties, and a party only their own. Staff may
@@ -35,6 +37,8 @@ record CaseDocumentStore(
         UploadQuotaChecker quota) {
 
     static final int SALT_BYTES = 16;
+
+    private static final Duration COUNTER_UPLOAD_PERIOD = Duration.ofMinutes(15);
 
     List<Document> list(Connection connection, CaseViewer viewer, DataSubjectResolver parties) {
         List<DocumentRow> rows = DocumentRow.findByCase(connection, viewer.caseNumber());
@@ -68,23 +72,37 @@ record CaseDocumentStore(
     }
 
     String attach(Actor actor, String number, String name, byte[] content, Set<String> about) {
-        return quota.runSerially(actor.personId(), () -> store(actor, number, name, content, about));
+        Actor owner = context.transactions().run(connection -> ownerOfUpload(connection, actor, number));
+        return quota.runSerially(owner.personId(), () -> store(actor, owner, number, name, content, about));
+    }
+
+    /** What a counter clerk adds right after applying belongs to the applicant. The record still names the clerk. */
+    private Actor ownerOfUpload(Connection connection, Actor actor, String number) {
+        CaseRepository cases = new CaseRepository(connection);
+        return cases.findFiler(number)
+                .filter(actor.personId()::equals)
+                .flatMap(clerk -> cases.findByNumber(number))
+                .filter(file -> file.startedAt()
+                        .plus(COUNTER_UPLOAD_PERIOD)
+                        .isAfter(context.clock().instant()))
+                .map(file -> new Actor(file.applicant(), file.org(), Set.of(Actor.Role.APPLICANT), Set.of()))
+                .orElse(actor);
     }
 
     /** Writes the command's own record last, so its presence proves that all parts are stored. */
-    private String store(Actor actor, String number, String name, byte[] content, Set<String> about) {
+    private String store(Actor actor, Actor owner, String number, String name, byte[] content, Set<String> about) {
         UUID commandId = CommandIdContext.nextOrRandom();
         String id = RecordId.format(commandId);
         Set<String> persons = context.transactions().run(connection -> {
             CaseViewer author =
-                    requireCanAttach(connection, context.requireViewer(connection, actor, number), content.length);
+                    requireCanAttach(connection, context.requireViewer(connection, owner, number), content.length);
             return context.parties(connection, author).subjectsForDocument(about, name);
         });
         Type type = validator.requireAllowedType(content);
         boolean scanned = validator.scan(number, content);
         JointKey key = context.requireJointKey(persons);
         String address = key.contentAddress(number, content);
-        contents.store(actor, number, address, key, content);
+        contents.store(actor, owner, number, address, key, content);
 
         byte[] salt = AesGcm.randomBytes(SALT_BYTES);
         byte[] text = UploadTypeDetector.sanitizeName(name, type).getBytes(StandardCharsets.UTF_8);
@@ -100,13 +118,13 @@ record CaseDocumentStore(
                 key.encrypt(encryptionContext(number, id), label),
                 JointKey.commitment(salt, content),
                 scanned,
-                actor.personId(),
-                actor.organisation(),
+                owner.personId(),
+                owner.organisation(),
                 context.clock().instant(),
                 false);
         context.runAs(actor, commandId, connection -> {
             CaseViewer author =
-                    requireCanAttach(connection, context.lockCase(connection, actor, number), content.length);
+                    requireCanAttach(connection, context.lockCase(connection, owner, number), content.length);
             rejectDuplicate(connection, number, row);
             row.insert(connection, number);
             recordTransition(connection, author.file(), "attached", row);

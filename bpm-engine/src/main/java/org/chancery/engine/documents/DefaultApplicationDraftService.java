@@ -1,25 +1,26 @@
 package org.chancery.engine.documents;
 
-import org.chancery.engine.EngineException;
-import org.chancery.ledger.SubjectKeyStore;
-import org.chancery.engine.identity.CommandIdContext;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Map;
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-import org.chancery.engine.ApplicationDraftService;
-import java.sql.Connection;
-import java.util.List;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.chancery.engine.Actor;
+import org.chancery.engine.ApplicationDraftService;
 import org.chancery.engine.DraftService.Draft;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.authorization.WriteRateLimiter;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.Jdbc;
-import java.util.UUID;
-import org.chancery.engine.authorization.WriteRateLimiter;
-import org.chancery.engine.EngineException.NotPermitted;
-import java.util.Optional;
-import org.chancery.engine.Actor;
+import org.chancery.ledger.SubjectKeyStore;
+
 /** Stores application drafts in {@code CH_APPLICATION_DRAFT}. The service's key is encrypted with the values. */
 public final class DefaultApplicationDraftService implements ApplicationDraftService {
 

@@ -29,19 +29,23 @@ record DocumentContentStore(
     /** Bytes per record, so that other commands can interleave and no entry occupies a voter for long. */
     private static final int PART_BYTES = 1024 * 1024;
 
-    /** Stores the parts that the case does not have yet, which deduplicates files and resumes failed uploads. */
-    void store(Actor actor, String number, String address, JointKey key, byte[] content) {
+    /**
+     * Stores the parts that the case does not have yet, which deduplicates files and resumes failed uploads.
+     *
+     * @param owner the user whose access to the case counts
+     */
+    void store(Actor actor, Actor owner, String number, String address, JointKey key, byte[] content) {
         for (int part = 0; part * PART_BYTES < content.length; part++) {
             byte[] plain =
                     Arrays.copyOfRange(content, part * PART_BYTES, Math.min(content.length, (part + 1) * PART_BYTES));
-            store(actor, number, address, part, key.encrypt(encryptionContext(number, address, part), plain));
+            store(actor, owner, number, address, part, key.encrypt(encryptionContext(number, address, part), plain));
         }
     }
 
-    private void store(Actor actor, String number, String address, int part, byte[] ciphertext) {
+    private void store(Actor actor, Actor owner, String number, String address, int part, byte[] ciphertext) {
         UUID record = UUID.randomUUID();
         context.runAs(actor, record, connection -> {
-            context.lockCase(connection, actor, number).requireOpen();
+            context.lockCase(connection, owner, number).requireOpen();
             if (findRecordIds(connection, number, address).size() > part) {
                 return;
             }

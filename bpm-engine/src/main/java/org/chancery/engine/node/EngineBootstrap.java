@@ -1,6 +1,5 @@
 package org.chancery.engine.node;
 
-import org.chancery.engine.ApplicationDraftService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.AccountService;
+import org.chancery.engine.ApplicationDraftService;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ClusterNodeService;

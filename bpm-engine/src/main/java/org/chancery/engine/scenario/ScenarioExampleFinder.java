@@ -1,9 +1,10 @@
 package org.chancery.engine.scenario;
 
-import java.util.Map;
-import org.chancery.engine.form.FormSchema;
-import java.util.Optional;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.form.FormSchema;
+
 /**
  * Finds what a pack's scenarios enter into a form, as example data for a demo.
  *

@@ -1,31 +1,31 @@
 package org.chancery.console.apply;
 
-import com.vaadin.flow.component.html.Paragraph;
-import com.vaadin.flow.router.QueryParameters;
-import org.chancery.engine.EngineException;
-import java.util.Optional;
-import com.vaadin.flow.router.Location;
-import org.chancery.engine.ApplicationDraftService;
-import org.chancery.console.cases.CaseListView;
-import org.chancery.console.shell.MessageBanner;
 import static org.chancery.console.shell.UnsentInputStorage.STEP_PARAMETER;
+
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.HasUrlParameter;
+import com.vaadin.flow.router.Location;
 import com.vaadin.flow.router.NotFoundException;
+import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.form.FormPanel;
+import org.chancery.console.cases.CaseListView;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.ApplicationDraftService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelService;
 
 /**
@@ -34,7 +34,8 @@ import org.chancery.engine.ModelService;
  */
 @Route("apply/form")
 @RolesAllowed({"APPLICANT", "CLERK"})
-public class ApplicationFormView extends AbstractConsoleView implements HasUrlParameter<String>, ApplicationWizard.Host {
+public class ApplicationFormView extends AbstractConsoleView
+        implements HasUrlParameter<String>, ApplicationWizard.Host {
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
@@ -110,13 +111,17 @@ public class ApplicationFormView extends AbstractConsoleView implements HasUrlPa
     public void submit(Map<String, Object> values) {
         String number = submitter.submit(service.key(), values, form.idempotencyKey());
         deleteDraft();
-        form.attachFiles(number, failures -> UI.getCurrent()
-                .navigate(ApplicationConfirmationView.class, number)
-                .filter(confirmation -> !failures.isEmpty())
-                .ifPresent(confirmation -> confirmation.addComponentAsFirst(MessageBanner.problem(
-                        t("apply.files-failed"),
-                        String.join(" ", failures),
-                        submitter.isForSelf() ? new Anchor("case/" + number + "?tab=documents", t("apply.files-retry")) : new Paragraph(t("counter.files-retry"))))));
+        form.attachFiles(
+                number,
+                failures -> UI.getCurrent()
+                        .navigate(ApplicationConfirmationView.class, number)
+                        .filter(confirmation -> !failures.isEmpty())
+                        .ifPresent(confirmation -> confirmation.addComponentAsFirst(MessageBanner.problem(
+                                t("apply.files-failed"),
+                                String.join(" ", failures),
+                                submitter.isForSelf()
+                                        ? new Anchor("case/" + number + "?tab=documents", t("apply.files-retry"))
+                                        : new Paragraph(t("counter.files-retry"))))));
     }
 
     /** Files are not saved, so neither are their names. */

@@ -1,18 +1,16 @@
 package org.chancery.console.apply;
 
-import org.chancery.console.shell.MessageBundles;
-import java.util.HashMap;
 import java.util.ArrayList;
-import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.JsonNode;
-import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.engine.UserAccount;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
 /**
  * An application form, divided into steps. Each top-level group is a step, and so is each run of fields between groups.
  * Texts outside groups join the step that follows them.
@@ -95,8 +93,10 @@ final class ApplicationSteps {
      */
     Map<String, Object> prefill(Map<String, String> known) {
         Map<String, Object> values = new HashMap<>();
-        fieldsOf(schema).forEach(field -> values.put(
-                key(field), known.getOrDefault(field.at("/properties/fromAccount").asString(""), "")));
+        fieldsOf(schema)
+                .forEach(field -> values.put(
+                        key(field),
+                        known.getOrDefault(field.at("/properties/fromAccount").asString(""), "")));
         values.values().removeIf(""::equals);
         return values;
     }
@@ -117,7 +117,8 @@ final class ApplicationSteps {
     private static Stream<JsonNode> fieldsOf(JsonNode parent) {
         return parent.path("components")
                 .valueStream()
-                .flatMap(child -> isGroup(child) ? fieldsOf(child) : Stream.of(child).filter(ApplicationSteps::isField));
+                .flatMap(child ->
+                        isGroup(child) ? fieldsOf(child) : Stream.of(child).filter(ApplicationSteps::isField));
     }
 
     private static boolean isGroup(JsonNode component) {

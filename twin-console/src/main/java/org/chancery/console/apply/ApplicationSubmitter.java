@@ -1,6 +1,5 @@
 package org.chancery.console.apply;
 
-import org.chancery.console.shell.MessageBundles;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.router.BeforeEvent;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
@@ -57,9 +57,12 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
         String name = DisplayNameResolver.name(account, MessageBundles.CHINESE).orElse("");
         return isForSelf()
                 ? Map.of(
-                        "name", name,
-                        "identifier", account.profile().verifiedIdentifier(),
-                        "email", account.username().contains("@") ? account.username() : "")
+                        "name",
+                        name,
+                        "identifier",
+                        account.profile().verifiedIdentifier(),
+                        "email",
+                        account.username().contains("@") ? account.username() : "")
                 : Map.of("name", name);
     }
 

@@ -1,30 +1,32 @@
 package org.chancery.console.apply;
 
-import org.chancery.engine.EngineException;
-import com.vaadin.flow.component.html.Div;
-import java.util.Map;
-import org.chancery.console.shell.ErrorMessages;
-import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.Component;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.console.form.CaseForm;
-import java.util.List;
-import org.chancery.console.form.TaskForm;
-import com.vaadin.flow.dom.Element;
-import org.chancery.console.shell.KeyValueList;
-import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.Paragraph;
-import org.chancery.console.cases.FieldValueFormatter;
-import org.chancery.console.shell.Widgets;
-import java.util.ArrayList;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.Set;
 import com.vaadin.flow.component.UI;
-import org.chancery.console.form.FormPanel;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.dom.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.chancery.console.cases.FieldValueFormatter;
+import org.chancery.console.form.CaseForm;
+import org.chancery.console.form.FormPanel;
+import org.chancery.console.form.TaskForm;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.Widgets;
+import org.chancery.engine.EngineException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 /**
  * Leads through an application form step by step, then shows all answers before they are sent.
  *
@@ -227,21 +229,32 @@ final class ApplicationWizard extends FormPanel {
 
     private Section answersOf(int step, Map<String, Object> values) {
         String title = steps.title(step, texts);
-        NativeButton change = Widgets.styled(new NativeButton(getTranslation("apply.change"), click -> goTo(step)), "link");
+        NativeButton change =
+                Widgets.styled(new NativeButton(getTranslation("apply.change"), click -> goTo(step)), "link");
         change.setAriaLabel(getTranslation("list.member", change.getText(), title));
         KeyValueList list = new KeyValueList();
-        steps.fields(step).stream()
-                .map(ApplicationSteps::key)
-                .filter(values::containsKey) // fields that a condition hides are missing
-                .forEach(key -> list.addItem(texts.get("field." + key), format(key, values.get(key))));
+        for (JsonNode field : steps.fields(step)) {
+            String key = ApplicationSteps.key(field);
+            if (values.containsKey(key)) { // fields that a condition hides are missing
+                list.addItem(texts.get("field." + key), format(field, values.get(key)));
+            }
+        }
         return new Section(Widgets.box("answers-head", new H3(title), change), list);
     }
 
-    private Component format(String key, Object value) {
+    private Component format(JsonNode field, Object value) {
         if (value == null || value.equals("") || value.equals(List.of())) {
             return Widgets.span("muted", getTranslation("apply.not-given"));
         }
-        return new FieldValueFormatter(texts, this::getTranslation)
-                .render(key, value instanceof String text ? text : JsonMapper.shared().writeValueAsString(value));
+        Div answer = new FieldValueFormatter(texts, this::getTranslation)
+                .render(
+                        ApplicationSteps.key(field),
+                        value instanceof String text
+                                ? text
+                                : JsonMapper.shared().writeValueAsString(value));
+        if (!field.has("values")) {
+            answer.getElement().setAttribute("translate", "no"); // a browser must not alter what the user typed
+        }
+        return answer;
     }
 }

@@ -1,21 +1,22 @@
 package org.chancery.console.cases;
 
-import org.chancery.engine.EngineException;
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
-import org.chancery.console.shell.ModelTextCache;
-import org.chancery.console.shell.ErrorMessages;
-import org.chancery.engine.ApplicationDraftService;
-import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.console.shell.ActionButton;
-import java.util.List;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
-import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.component.html.ListItem;
+import java.util.List;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.Engine;
-import com.vaadin.flow.component.html.H2;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.ApplicationDraftService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+
 /** Lists the user's unsent applications. Hidden if there are none. */
 class ApplicationDraftList extends Section {
 

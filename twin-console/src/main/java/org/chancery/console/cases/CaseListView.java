@@ -1,6 +1,5 @@
 package org.chancery.console.cases;
 
-import org.chancery.console.shell.ErrorMessages;
 import com.vaadin.flow.component.Key;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
@@ -21,6 +20,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
@@ -45,7 +45,8 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private String query = "";
     private int page;
 
-    public CaseListView(Engine engine, ShardRegistry shards, DateTimeFormats time, ErrorMessages errors, UiChangeBroadcaster live) {
+    public CaseListView(
+            Engine engine, ShardRegistry shards, DateTimeFormats time, ErrorMessages errors, UiChangeBroadcaster live) {
         super(CurrentUser.actor().hasRole(Role.APPLICANT) ? "cases.mine" : "cases.title");
         this.engine = engine;
         this.time = time;

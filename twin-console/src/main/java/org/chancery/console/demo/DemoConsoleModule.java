@@ -1,19 +1,19 @@
 package org.chancery.console.demo;
 
-import org.chancery.console.security.DemoAccounts;
-import com.vaadin.flow.server.VaadinRequest;
-import org.chancery.console.shell.UserPreferences;
-import org.chancery.engine.Engine;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
+import com.vaadin.flow.server.VaadinRequest;
 import java.util.List;
+import org.chancery.console.security.DemoAccounts;
 import org.chancery.console.security.DemoPersonaForm;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.UserPreferences;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
 
@@ -46,7 +46,8 @@ record DemoConsoleModule(Engine engine, DemoProgress progress, UiChangeBroadcast
         Element details = new Element("details").appendChild(summary);
         details.addEventListener("toggle", opened -> {
             if (details.getChildCount() == 1) {
-                details.appendChild(DemoPersonaForm.list(control, DemoAccounts.ALL).getElement());
+                details.appendChild(
+                        DemoPersonaForm.list(control, DemoAccounts.ALL).getElement());
             }
         });
         control.getElement().appendChild(details);

@@ -1,24 +1,25 @@
 package org.chancery.console.demo;
 
-import org.chancery.engine.EngineException;
-import org.chancery.console.security.DemoAccounts;
-import org.chancery.engine.CaseService;
-import org.chancery.console.shell.ActionButton;
-import java.util.List;
-import com.vaadin.flow.router.AfterNavigationEvent;
-import java.util.Set;
 import com.vaadin.flow.component.UI;
-import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.shared.Registration;
-import java.util.Optional;
-import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.console.security.DemoPersonaForm;
-import org.chancery.console.account.CurrentUser;
-import com.vaadin.flow.component.html.Span;
-import org.chancery.engine.Engine;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.router.AfterNavigationEvent;
+import com.vaadin.flow.shared.Registration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.security.DemoAccounts;
+import org.chancery.console.security.DemoPersonaForm;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+
 /**
  * Leads through one business registration. The next step follows from the state of the case, whose number is kept in a
  * cookie, because each change of user starts a new session.
@@ -117,9 +118,10 @@ class DemoTourBanner extends Section {
         boolean decided = view.summary().ended().isPresent() || view.passed().contains(ISSUE_STEP);
         return findTask(Stage.CORRECT, FOUNDER)
                 .or(() -> findTask(Stage.DECIDE, REGISTRAR))
-                .orElse(decided
-                        ? new Step(Stage.COLLECT, FOUNDER, "case/" + caseNumber)
-                        : new Step(Stage.CHECK, CurrentUser.get().getUsername(), ""));
+                .orElse(
+                        decided
+                                ? new Step(Stage.COLLECT, FOUNDER, "case/" + caseNumber)
+                                : new Step(Stage.CHECK, CurrentUser.get().getUsername(), ""));
     }
 
     private Optional<Step> findTask(Stage stage, String user) {

@@ -1,7 +1,5 @@
 package org.chancery.console.documents;
 
-import org.chancery.console.shell.FileUploadHandler;
-import com.vaadin.flow.server.VaadinSession;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.HasComponents;
@@ -11,23 +9,15 @@ import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
-import com.vaadin.flow.server.VaadinRequest;
-import com.vaadin.flow.server.streams.ElementRequestHandler;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Objects;
+import com.vaadin.flow.server.VaadinSession;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.FileUploadHandler;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.DocumentService;
-import org.chancery.engine.DocumentService.Type;
 import org.chancery.engine.EngineException;
-import org.springframework.http.HttpStatus;
 
 /** A native file input with a button. {@code papers.js} posts the file to this element's URL. */
 @Tag("chancery-upload")
@@ -44,7 +34,8 @@ class DocumentUploadField extends Component implements HasComponents {
         DocumentPolicy rules = documents.policy();
         NativeLabel label = new NativeLabel(getTranslation("papers.attach.label"));
         label.setFor(ID);
-        Paragraph hint = new Paragraph(FileUploadHandler.hint(this, rules));
+        Paragraph hint =
+                new Paragraph(FileUploadHandler.hint(this, rules) + " " + getTranslation("papers.attach.hint"));
         hint.setId(ID + "-hint");
         hint.addClassName("hint");
         add(subjects, label, hint);
@@ -72,8 +63,7 @@ class DocumentUploadField extends Component implements HasComponents {
             // the selection is sent with the file, as the latest checkbox update may not have arrived
             Optional<EngineException> error = ActionFeedback.catchError(() ->
                     documents.attachAbout(CurrentUser.actor(), number, file.name(), file.content(), file.about()));
-            VaadinSession.getCurrent()
-                    .access(() -> getUI().ifPresent(ui -> ui.access(() -> onResult.accept(error))));
+            VaadinSession.getCurrent().access(() -> getUI().ifPresent(ui -> ui.access(() -> onResult.accept(error))));
         });
     }
 

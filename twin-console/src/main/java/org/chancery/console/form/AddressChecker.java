@@ -1,11 +1,12 @@
 package org.chancery.console.form;
 
-import tools.jackson.databind.JsonNode;
-import java.util.regex.Pattern;
-import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.regex.Matcher;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 /**
  * Looks up the address fields of a form in a register of streets. Such a field names the register in its property
  * {@code streets}, and may name the field with its district in {@code district}.
@@ -38,7 +39,9 @@ final class AddressChecker {
                 .anyMatch(parts -> {
                     String key = (district.isEmpty() ? "" : values.get(district) + "/") + parts.group("street");
                     int number = Integer.parseInt(parts.group("number"));
-                    return FormLookupConnector.suggest(properties.path("streets").asString(), key).stream()
+                    return FormLookupConnector.suggest(
+                                    properties.path("streets").asString(), key)
+                            .stream()
                             .anyMatch(street -> street.key().equalsIgnoreCase(key)
                                     && number >= column(street, "firstNumber", 0)
                                     && number <= column(street, "lastNumber", Integer.MAX_VALUE));

@@ -1,6 +1,5 @@
 package org.chancery.console.form;
 
-import java.util.Set;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Tag;
 import com.vaadin.flow.component.UI;
@@ -9,10 +8,10 @@ import com.vaadin.flow.component.dependency.NpmPackage;
 import com.vaadin.flow.dom.DomEvent;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.chancery.console.shell.BundledScripts;
 import org.chancery.console.shell.UnsentInputStorage;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -138,7 +137,8 @@ public class CaseForm extends Component {
     }
 
     private static Submission parseSubmission(DomEvent event, JsonNode schema) {
-        Submission sent = JSON.readValue(event.getEventData().get("event.detail").asString(), Submission.class);
+        Submission sent =
+                JSON.readValue(event.getEventData().get("event.detail").asString(), Submission.class);
         return new Submission(
                 EmptyListNormalizer.normalize(schema, sent.values()),
                 sent.problems(),

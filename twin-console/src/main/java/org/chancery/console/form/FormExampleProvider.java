@@ -1,6 +1,7 @@
 package org.chancery.console.form;
 
 import java.util.Map;
+
 /** Supplies example data for forms. Only a demo has this Spring bean. */
 public interface FormExampleProvider {
 

@@ -1,18 +1,19 @@
 package org.chancery.console.form;
 
-import org.chancery.engine.EngineException;
-import org.chancery.console.shell.ErrorMessages;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.Queue;
-import java.util.Locale;
 import com.vaadin.flow.component.UI;
-import org.chancery.engine.DocumentPolicy;
-import org.chancery.console.shell.FileUploadHandler;
-import tools.jackson.databind.JsonNode;
-import org.chancery.console.account.CurrentUser;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.FileUploadHandler;
+import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.DocumentService;
+import org.chancery.engine.EngineException;
+import tools.jackson.databind.JsonNode;
+
 /** Attaches the files chosen in a form's file fields to a case. Until then they stay in the browser. */
 final class FormFileUploader {
 

@@ -1,10 +1,10 @@
 package org.chancery.console.form;
 
-import java.util.stream.Stream;
 import com.vaadin.flow.dom.Element;
 import com.vaadin.flow.server.VaadinServlet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.EngineException;
 import org.springframework.web.context.support.WebApplicationContextUtils;
@@ -42,7 +42,7 @@ final class FormLookupConnector {
     /** Returns the beans of a type. Forms are created in too many places to have them injected. */
     static <T> Stream<T> beans(Class<T> type) {
         return WebApplicationContextUtils.getRequiredWebApplicationContext(
-                        VaadinServlet.getCurrent().getServletContext())
+                VaadinServlet.getCurrent().getServletContext())
                 .getBeanProvider(type)
                 .stream();
     }

@@ -1,14 +1,6 @@
 package org.chancery.console.form;
 
-import java.util.Set;
-import tools.jackson.databind.JsonNode;
-import java.util.function.Predicate;
 import com.vaadin.flow.component.Component;
-import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
-import java.util.HashSet;
-import org.chancery.console.shell.ActionButton;
-import org.chancery.engine.DocumentService;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -16,15 +8,22 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.page.Page;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.DocumentService;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.LedgerException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A form with a submit button and an error summary that links to the fields. Input is preserved on any outcome. */
 public class FormPanel extends Div {

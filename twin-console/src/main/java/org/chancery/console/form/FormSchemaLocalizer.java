@@ -1,9 +1,9 @@
 package org.chancery.console.form;
 
-import java.util.stream.Stream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -46,7 +46,8 @@ public final class FormSchemaLocalizer {
         return Stream.of(
                         field.at("/properties/example").asString(""),
                         EXAMPLES.getOrDefault(field.at("/properties/check").asString(""), ""),
-                        EXAMPLES.getOrDefault(field.at("/validate/validationType").asString(""), ""))
+                        EXAMPLES.getOrDefault(
+                                field.at("/validate/validationType").asString(""), ""))
                 .filter(example -> !example.isEmpty())
                 .findFirst();
     }
@@ -89,7 +90,8 @@ public final class FormSchemaLocalizer {
         } else {
             putIfPresent(component, "description", texts.get("help." + key));
         }
-        example(component).ifPresent(example -> component.withObjectProperty("properties").put("example", example));
+        example(component)
+                .ifPresent(example -> component.withObjectProperty("properties").put("example", example));
         putIfPresent(component, "text", texts.get("text." + component.path("id").asString("")));
         for (JsonNode option : component.path("values")) {
             if (option instanceof ObjectNode choice) {

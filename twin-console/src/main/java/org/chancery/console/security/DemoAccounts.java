@@ -1,10 +1,10 @@
 package org.chancery.console.security;
 
-import java.util.NoSuchElementException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.Actor;
@@ -71,7 +71,10 @@ public final class DemoAccounts {
 
     /** @throws NoSuchElementException if there is no such demo user */
     public static DemoUser user(String username) {
-        return ALL.stream().filter(user -> user.username().equals(username)).findFirst().orElseThrow();
+        return ALL.stream()
+                .filter(user -> user.username().equals(username))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static DemoUser clerk(String username, String zh, String en, String department) {

@@ -1,9 +1,9 @@
 package org.chancery.console.security;
 
-import java.util.List;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.UI;
+import java.util.List;
 import org.chancery.engine.Actor;
 import org.jsoup.nodes.Element;
 

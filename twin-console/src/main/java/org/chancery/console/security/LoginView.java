@@ -1,8 +1,5 @@
 package org.chancery.console.security;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
@@ -11,6 +8,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.login.LoginForm;
 import com.vaadin.flow.component.login.LoginI18n;
@@ -24,6 +22,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
@@ -202,7 +202,8 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         Map<Boolean, List<DemoAccounts.DemoUser>> main = DemoAccounts.ALL.stream()
                 .collect(Collectors.partitioningBy(user -> MAIN_PERSONAS.contains(user.username())));
         NativeDetails others = new NativeDetails(t("demo.more"), DemoPersonaForm.list(this, main.get(false)));
-        section.add(new H2(t("login.demo.title")), tour, DemoPersonaForm.list(this, main.get(true)), others, instructions);
+        section.add(
+                new H2(t("login.demo.title")), tour, DemoPersonaForm.list(this, main.get(true)), others, instructions);
         return section;
     }
 }

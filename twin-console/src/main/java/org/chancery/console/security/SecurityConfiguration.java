@@ -172,7 +172,7 @@ public class SecurityConfiguration {
                                 "/lawfulness/*",
                                 "/models/{sha256:[A-Za-z0-9_-]{43}}",
                                 "/assets/**",
-"/console/**"))
+                                "/console/**"))
                 .authorizeHttpRequests(rules -> rules.anyRequest().permitAll())
                 .headers(SecurityConfiguration::configureHsts)
                 .csrf(AbstractHttpConfigurer::disable)

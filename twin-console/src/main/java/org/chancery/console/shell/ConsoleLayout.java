@@ -43,7 +43,8 @@ public class ConsoleLayout extends AppLayout {
             right.addComponentAsFirst(new IntegrityAlertLink(shards, live));
         }
         modules.forEach(module -> module.headerItems(account.actor()).forEach(right::addComponentAsFirst));
-        modules.forEach(module -> module.banners().forEach(banner -> getElement().appendChild(banner.getElement())));
+        modules.forEach(
+                module -> module.banners().forEach(banner -> getElement().appendChild(banner.getElement())));
         addToNavbar(
                 skipButton(),
                 toggle,

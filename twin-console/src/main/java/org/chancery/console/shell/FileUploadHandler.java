@@ -1,21 +1,22 @@
 package org.chancery.console.shell;
 
-import java.util.Objects;
-import com.vaadin.flow.server.VaadinRequest;
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.server.streams.ElementRequestHandler;
-import com.vaadin.flow.server.VaadinResponse;
-import java.util.function.Consumer;
-import com.vaadin.flow.server.VaadinSession;
-import java.io.IOException;
 import com.vaadin.flow.dom.Element;
-import java.util.stream.Collectors;
-import java.util.Set;
-import org.chancery.engine.DocumentPolicy;
+import com.vaadin.flow.server.VaadinRequest;
+import com.vaadin.flow.server.VaadinResponse;
+import com.vaadin.flow.server.VaadinSession;
+import com.vaadin.flow.server.streams.ElementRequestHandler;
+import java.io.IOException;
 import java.net.URLDecoder;
-import org.springframework.http.HttpStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.DocumentService;
+import org.springframework.http.HttpStatus;
+
 /**
  * Receives a file that a page's script posts. Its URL is private to the session and works only while its element is
  * displayed.
@@ -41,9 +42,9 @@ public record FileUploadHandler(int maxBytes, Consumer<Upload> receiver) impleme
     /** Describes the accepted types and the maximum size. */
     public static String hint(Component view, DocumentPolicy policy) {
         return view.getTranslation(
-                "papers.attach.hint",
+                "papers.attach.limits",
                 policy.types().stream().sorted().map(DocumentService.Type::name).collect(Collectors.joining(", ")),
-                policy.maxBytes() / 1024);
+                policy.maxBytes() / (1024.0 * 1024));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package org.chancery.console.shell;
 
-import com.vaadin.flow.router.Location;
 import com.vaadin.flow.component.UI;
+import com.vaadin.flow.router.Location;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.ledger.Sha256;
 
@@ -24,7 +24,8 @@ public final class UnsentInputStorage {
     /** Returns the storage key for the current user's input in a form on the current page. */
     public static String storageKey(UI ui, String schema) {
         Location page = ui.getActiveViewLocation();
-        Location anyStep = new Location(page.getPath(), page.getQueryParameters().excluding(STEP_PARAMETER));
+        Location anyStep =
+                new Location(page.getPath(), page.getQueryParameters().excluding(STEP_PARAMETER));
         return userPrefix() + anyStep.getPathWithQueryParameters() + "#" + Sha256.base64Url(schema);
     }
 

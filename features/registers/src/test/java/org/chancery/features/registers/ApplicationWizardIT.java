@@ -1,32 +1,34 @@
 package org.chancery.features.registers;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import java.nio.file.Path;
-import com.microsoft.playwright.options.ColorScheme;
-import com.microsoft.playwright.Page;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AfterEach;
-import org.chancery.engine.Engine;
-import org.chancery.console.ConsoleFixture;
-import com.microsoft.playwright.options.FilePayload;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.Actor;
-import org.chancery.testkit.Tool;
-import org.chancery.testkit.Suite;
-import org.chancery.testkit.Requires;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.chancery.console.RegistrationCaseFixture;
-import com.microsoft.playwright.Locator;
-import org.chancery.console.ScreenChecker;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.chancery.console.BrowserRetry;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.ScreenChecker;
+import org.chancery.engine.Actor;
+import org.chancery.engine.DocumentService;
+import org.chancery.engine.Engine;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applying step by step: errors, addresses, files, saving and the review. */
 @Requires(Tool.CHROMIUM)
@@ -162,7 +164,8 @@ class ApplicationWizardIT {
         Actor registrar = RegistrationCaseFixture.actor(console, "registrar");
         page.waitForCondition(() ->
                 !console.bean(Engine.class).tasks().inbox(registrar, number).isEmpty());
-        String id = documents.documentSet(registrar, number).documents().getFirst().id();
+        String id =
+                documents.documentSet(registrar, number).documents().getFirst().id();
         assertThat(documents.content(registrar, number, id).bytes()).isEqualTo(PDF);
     }
 
@@ -242,7 +245,7 @@ class ApplicationWizardIT {
 
     private static String send(Page page) {
         page.locator(".answers section").first().waitFor();
-        proceed(page);
+        BrowserRetry.until(page, () -> proceed(page), page.locator(".confirmation"));
         return page.locator(".confirmation .case-number").textContent();
     }
 }
