@@ -102,7 +102,7 @@ class PortalIT {
         page.getByText("Start a business").click();
         assertThat(page.getByText("Start now")).isInViewport();
         page.getByText("Start now").click();
-        page.locator("button[value=founder]").click();
+        page.locator(".personas [value=founder]").click();
 
         page.locator("chancery-form form").waitFor();
         assertThat(page.locator("h1")).hasText("Start a business");

@@ -22,6 +22,9 @@ final class AddressChecker {
 
     /** Returns the keys of the fields whose street or house number is not in the register. */
     static List<String> findUnknown(JsonNode schema, Map<String, Object> values) {
+        if (FormLookupConnector.beans(SuggestionProvider.class).findAny().isEmpty()) {
+            return List.of(); // no feature offers registers to forms
+        }
         return schema.findParents("key").stream()
                 .filter(field -> !field.at("/properties/streets").asString("").isEmpty())
                 .filter(field -> values.get(field.path("key").asString("")) instanceof String address
