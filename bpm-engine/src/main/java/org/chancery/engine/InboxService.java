@@ -48,8 +48,8 @@ public interface InboxService {
 
     /**
      * Searches the cases that the user may open, newest first, including ended ones and those handled by others.
-     * Matches a case number, a process instance or task id, or the whole value of a public text field visible to the
-     * user; never a personal field. Ignores spaces, hyphens, letter case and character width.
+     * Matches a case number, a process instance or task id, an issued number, or the whole value of a public text
+     * field visible to the user; never a personal field. Ignores spaces, hyphens, letter case and character width.
      *
      * @return at most {@link #MAX_SEARCH_RESULTS} cases, from the newest 500 matches in each shard
      */

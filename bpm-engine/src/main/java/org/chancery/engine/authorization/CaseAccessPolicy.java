@@ -175,7 +175,7 @@ public final class CaseAccessPolicy {
     /** Returns the fields of the applicant's and these departments' forms, plus all result fields. */
     private Set<String> visibleFields(Set<String> departments, CaseEntity file) {
         ProcessMetadata process = files.process(file.definitionId());
-        Set<String> visible = new HashSet<>();
+        Set<String> visible = new HashSet<>(process.templateResults());
         process.startForm().ifPresent(form -> fields(file, form).forEach(field -> visible.add(field.key())));
         process.taskForms().forEach((task, form) -> {
             Set<String> groups = process.taskGroups().getOrDefault(task, Set.of());
@@ -190,16 +190,17 @@ public final class CaseAccessPolicy {
     }
 
     /**
-     * Returns the personal fields that nobody enters and that are not results. They hold what the office found out about
-     * a person, and an applicant or a party can name any person.
+     * Returns the model's {@code internalFacts}, and the personal fields that nobody enters and that are not results.
+     * These hold what the office found out about a person, and an applicant or a party can name any person.
      */
     private Set<String> internalFindings(CaseEntity file) {
         Set<String> entered = files.editableFields(file.definitionId());
-        return files.process(file.definitionId()).taskForms().values().stream()
+        ProcessMetadata process = files.process(file.definitionId());
+        Stream<String> personal = process.taskForms().values().stream()
                 .flatMap(form -> fields(file, form).stream())
                 .filter(field -> field.personal() && !field.result() && !entered.contains(field.key()))
-                .map(FormField::key)
-                .collect(Collectors.toSet());
+                .map(FormField::key);
+        return Stream.concat(personal, process.internalFacts().stream()).collect(Collectors.toSet());
     }
 
     private List<FormField> fields(CaseEntity file, String form) {

@@ -1,5 +1,6 @@
 package org.chancery.engine.cases;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,25 +58,31 @@ final class CaseReceiptFactory {
     }
 
     /**
-     * Creates a page for third parties. It discloses non-personal form values, but nothing derived from personal data.
+     * Creates a page for third parties. It discloses non-personal form values and results, but nothing derived from
+     * personal data.
      */
     CaseProofPage proofPage(CaseEntity caseEntity, byte[] caseSalt, Visibility visibility, List<Long> leaves) {
-        Set<String> formFields = files.editableFields(caseEntity.definitionId());
+        String definitionId = caseEntity.definitionId();
+        Set<String> shown = new HashSet<>(files.editableFields(definitionId));
+        shown.addAll(files.process(definitionId).templateResults());
+        files.forms(definitionId)
+                .flatMap(form -> form.fields().stream())
+                .filter(field -> field.result() && !field.personal())
+                .forEach(field -> shown.add(field.key()));
         List<Receipt> receipts = leaves.stream()
                 .map(leaf -> receipt(
                         caseSalt,
                         leaf,
-                        (value, part) -> formFields.contains(value.name()) && visibility.canSeeWithheld(value.name())
+                        (value, part) -> shown.contains(value.name()) && visibility.canSeeWithheld(value.name())
                                 ? value
                                 : value.withheld()))
                 .toList();
-        OptionalLong deployed =
-                deployments.find(files.version(caseEntity.definitionId()), files.deployedAt(caseEntity.definitionId()));
+        OptionalLong deployed = deployments.find(files.version(definitionId), files.deployedAt(definitionId));
         return deployed.isPresent()
                 ? new CaseProofPage(
                         receipts,
                         Optional.of(ledger.receipt(deployed.getAsLong())),
-                        files.displayResources(caseEntity.definitionId()))
+                        files.displayResources(definitionId))
                 : new CaseProofPage(receipts, Optional.empty(), Map.of());
     }
 

@@ -79,7 +79,7 @@ public final class CaseSearchIndexer implements HistoryEventHandler {
                 : "";
     }
 
-    /** Returns the keys of the public text fields in all forms of a process. */
+    /** Returns the keys of the public text fields in all forms of a process, and of the numbers that it issues. */
     private Set<String> indexedFields(String definitionId) {
         try {
             Set<String> cached = fields.get(definitionId);
@@ -97,10 +97,10 @@ public final class CaseSearchIndexer implements HistoryEventHandler {
 
     private Set<String> loadIndexedFields(String definitionId) {
         ProcessMetadata process = files.process(definitionId);
-        return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
+        Stream<String> inForms = Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
                 .flatMap(form -> files.form(definitionId, form).fields().stream())
                 .filter(field -> field.kind() == FormField.Kind.TEXT && !field.personal())
-                .map(FormField::key)
-                .collect(Collectors.toUnmodifiableSet());
+                .map(FormField::key);
+        return Stream.concat(inForms, process.templateResults().stream()).collect(Collectors.toUnmodifiableSet());
     }
 }

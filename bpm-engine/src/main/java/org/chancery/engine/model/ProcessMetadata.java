@@ -43,6 +43,7 @@ import org.w3c.dom.Element;
  * @param mainShardOnly whether its cases stay in the main shard, whatever their jurisdiction
  * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
  * @param reasonFields the keys of the fields that the case page shows as the reason for a refusal
+ * @param internalFacts the variables and decision outputs that are hidden from the applicant and from parties
  * @param templates the template handlers by task id
  * @param openedBy the keys of the services whose cases may open this one
  * @param legalBasis the provisions in the property {@code legalBasis} of the process itself
@@ -67,6 +68,7 @@ public record ProcessMetadata(
         boolean mainShardOnly,
         List<String> inboxColumns,
         List<String> reasonFields,
+        Set<String> internalFacts,
         MessageDeclarations messaging,
         Map<String, TemplateTask> templates,
         Set<String> openedBy,
@@ -97,6 +99,9 @@ public record ProcessMetadata(
     /** Extension property of the process, see {@link #reasonFields}. */
     static final String REASON_FIELDS = "reasonFields";
 
+    /** Extension property of the process, see {@link #internalFacts}. */
+    static final String INTERNAL_FACTS = "internalFacts";
+
     /** Extension property of the process. Applies only without a start form, since such a case has no applicant. */
     static final String EX_OFFICIO = "exOfficio";
 
@@ -107,6 +112,13 @@ public record ProcessMetadata(
 
     /** A sequence flow between two elements. */
     public record Flow(String id, String source, String target) {}
+
+    /** Returns the variables in which templates store what they have issued, such as a permit number. */
+    public Set<String> templateResults() {
+        return templates.values().stream()
+                .flatMap(template -> template.results().stream())
+                .collect(Collectors.toSet());
+    }
 
     /** Parses an executable process; empty if no readable file contains it. */
     public static Optional<ProcessMetadata> of(ModelFiles files, String key) {
@@ -197,6 +209,7 @@ public record ProcessMetadata(
                 BpmnDom.property(process, SHARD).isPresent(),
                 parseKeys(BpmnDom.property(process, INBOX_COLUMNS).orElse("")),
                 parseKeys(BpmnDom.property(process, REASON_FIELDS).orElse("reason, ground")),
+                PublicFacts.parseNames(BpmnDom.property(process, INTERNAL_FACTS).orElse("")),
                 MessageDeclarations.of(file, process),
                 templates,
                 PublicFacts.parseNames(BpmnDom.property(process, OPENED_BY).orElse("")),

@@ -25,6 +25,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             PublicFacts.PROPERTY,
             ProcessMetadata.INBOX_COLUMNS,
             ProcessMetadata.REASON_FIELDS,
+            ProcessMetadata.INTERNAL_FACTS,
             ProcessMetadata.JURISDICTION,
             ProcessMetadata.SHARD,
             ProcessMetadata.RETENTION_DAYS,

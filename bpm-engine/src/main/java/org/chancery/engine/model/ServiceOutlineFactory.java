@@ -41,9 +41,7 @@ final class ServiceOutlineFactory {
                             .map(FormField::key)
                             .toList()));
         });
-        process.templates().values().stream()
-                .flatMap(template -> template.results().stream())
-                .forEach(key -> add(fields, FormField.result(key), Source.COMPUTED));
+        process.templateResults().forEach(key -> add(fields, FormField.result(key), Source.COMPUTED));
         return new ServiceOutline(
                 List.copyOf(tasks),
                 Map.copyOf(fields),
