@@ -22,6 +22,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StarterServiceTemplate;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -63,6 +64,12 @@ class ReportScreensIT {
                         RegistrationCaseFixture.actor(console, "analyst"),
                         "land",
                         ShippedPacks.files("land-register").resources());
+        engine.models() // comes first by key and by title
+                .deploy(
+                        RegistrationCaseFixture.actor(console, "analyst"),
+                        "abatement",
+                        StarterServiceTemplate.files("abatement", "Abatement", "tax")
+                                .resources());
         RegistrationCaseFixture.createRejectedByBank(console);
         RegistrationCaseFixture.createRefused(console);
     }
@@ -129,7 +136,8 @@ class ReportScreensIT {
     @Test
     void supervisorHasTheirDepartmentsFiguresAndAClerkNone() {
         Page page = console.openAs("supervisor", "en", ColorScheme.LIGHT, 1280, 800);
-        page.navigate("heatmap?service=est");
+        page.navigate("heatmap");
+        assertThat(page.locator("[data-choice=service] select")).hasValue("est");
         assertThat(page.locator("[data-step]")).hasCount(2);
         page.navigate("statistics");
         assertThat(page.locator("#open .tile-amount")).hasText(new String[] {"1", "0", "0", "0", "0"});

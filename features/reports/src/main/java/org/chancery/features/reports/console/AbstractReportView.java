@@ -82,7 +82,8 @@ abstract class AbstractReportView extends AbstractConsoleView implements BeforeE
 
     /** Adds the service and version filters. If nothing is deployed, shows a message and returns empty. */
     Optional<Version> addVersionFilter(ProcessVersionCatalogue catalogue) {
-        Optional<Version> nearest = catalogue.findOrDefault(parameter("service"), parameter("model"));
+        Optional<Version> nearest = catalogue.findOrDefault(
+                parameter("service"), parameter("model"), CurrentUser.actor().groups());
         nearest.ifPresentOrElse(
                 version -> {
                     addServiceFilter(catalogue.titles(), version.key());

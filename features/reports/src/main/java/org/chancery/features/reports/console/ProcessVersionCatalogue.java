@@ -1,11 +1,13 @@
 package org.chancery.features.reports.console;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.ModelTextCache;
@@ -52,12 +54,27 @@ final class ProcessVersionCatalogue {
                 .findFirst();
     }
 
-    /** Falls back to the process's latest version, then to the first process. Empty if nothing is deployed. */
-    Optional<Version> findOrDefault(String key, String sha256) {
+    /**
+     * Falls back to the process's latest version, then to the process with the most tasks for these groups. Empty if
+     * nothing is deployed.
+     */
+    Optional<Version> findOrDefault(String key, String sha256, Set<String> groups) {
         return find(key, sha256)
+                .or(() -> findLatest(key))
                 .or(() -> newestFirst.stream()
-                        .filter(version -> version.key().equals(key))
-                        .findFirst())
-                .or(() -> newestFirst.stream().findFirst());
+                        .map(Version::key)
+                        .distinct()
+                        .flatMap(one -> findLatest(one).stream())
+                        .max(Comparator.comparing(version -> countTasks(version, groups))));
+    }
+
+    private Optional<Version> findLatest(String key) {
+        return newestFirst.stream().filter(version -> version.key().equals(key)).findFirst();
+    }
+
+    private long countTasks(Version version, Set<String> groups) {
+        return texts.outline(version.definitionId()).tasks().stream()
+                .filter(task -> !Collections.disjoint(task.groups(), groups))
+                .count();
     }
 }
