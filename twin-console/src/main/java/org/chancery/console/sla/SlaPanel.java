@@ -14,12 +14,12 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.SlaService.SlaStatus;
 import org.chancery.engine.SlaService.State;
+import org.chancery.engine.SlaService.WaitState;
 
 /** Shows a case's legal clock and why the case is waiting, with clock actions for authorised users. */
 public class SlaPanel extends Section {
@@ -35,6 +35,10 @@ public class SlaPanel extends Section {
     private final SlaActionBar actionBar;
     private final NativeDetails more = new NativeDetails();
     private String number = "";
+
+    /** The service's text that replaces the days left, for work that is much more urgent than its legal deadline. */
+    private transient Optional<String> onTimeText = Optional.empty();
+
     private transient Optional<SlaStatus> shown = Optional.empty();
 
     /** @param stepDue the due time of the accompanying task, if its limit is measured in hours */
@@ -86,10 +90,16 @@ public class SlaPanel extends Section {
         status.ifPresent(known ->
                 stepDue = stepDue.filter(due -> !due.equals(known.promised()) && !due.equals(known.statutory())));
         SlaFormatter formatter = context.formatter(getLocale());
-        Optional<String> sentence = number.isEmpty()
-                ? Optional.empty()
-                : describeWaiting(
-                        formatter, status.filter(known -> activeStepDue(known).isEmpty()));
+        Optional<WaitState> waitState =
+                number.isEmpty() ? Optional.empty() : context.slaService().waitState(CurrentUser.actor(), number);
+        onTimeText = waitState
+                .filter(waiting ->
+                        status.filter(known -> known.state() == State.ON_TIME).isPresent())
+                .map(waiting -> context.models()
+                        .get(waiting.definitionId(), getLocale())
+                        .get("clock.onTime"));
+        Optional<String> sentence = waitState.map(waiting -> describeWaiting(
+                formatter, waiting, status.filter(known -> activeStepDue(known).isEmpty() && onTimeText.isEmpty())));
         setVisible(status.isPresent() || sentence.isPresent());
         waitingText.setText(sentence.orElse(""));
         waitingText.setVisible(sentence.isPresent());
@@ -121,21 +131,20 @@ public class SlaPanel extends Section {
             line.add(
                     new SlaStatusTag(state, getTranslation("clock.step." + state)),
                     new Span(formatter.stepRemaining(due.get(), now)));
+        } else if (onTimeText.isPresent()) {
+            line.add(new Span(onTimeText.get()));
         } else {
             line.add(new SlaStatusTag(status, formatter));
             formatter.remaining(status).ifPresent(remaining -> line.add(new Span(remaining)));
         }
     }
 
-    private Optional<String> describeWaiting(SlaFormatter formatter, Optional<SlaStatus> status) {
-        Actor user = CurrentUser.actor();
-        return context.slaService().waitState(user, number).map(waiting -> {
-            String step = waiting.element().isEmpty()
-                    ? ""
-                    : context.models()
-                            .elementName(waiting.definitionId(), waiting.element(), waiting.elementName(), getLocale());
-            return formatter.describeWaiting(waiting, step, status);
-        });
+    private String describeWaiting(SlaFormatter formatter, WaitState waiting, Optional<SlaStatus> status) {
+        String step = waiting.element().isEmpty()
+                ? ""
+                : context.models()
+                        .elementName(waiting.definitionId(), waiting.element(), waiting.elementName(), getLocale());
+        return formatter.describeWaiting(waiting, step, status);
     }
 
     private KeyValueList dueDates(SlaStatus status, SlaFormatter formatter) {

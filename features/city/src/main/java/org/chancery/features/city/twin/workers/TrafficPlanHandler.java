@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.ToDoubleFunction;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.KnowledgeGraph;
@@ -24,16 +26,14 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
         }
     }
 
-    private static final String TRIPS_FORMAT = "%.0f (%+.0f%%) · %.0f (%+.1f%%) · %.0f";
-
     private static final List<Control> CONTROLS = List.of(
             new Control(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME, "normal", Plan.A, "peak"),
             new Control(CityVocabulary.BUS_LINE, CityVocabulary.SERVICE, "normal", Plan.B, "priority"),
             new Control(CityVocabulary.SIGN, CityVocabulary.MESSAGE, "blank", Plan.C, "divert"));
 
     /**
-     * Forecasts each plan. Returns a display line ({@code tripsC}) and, in per cent, the saving along the corridor
-     * ({@code gainC}), the cost across it ({@code riseC}) and the advantage over each lesser plan ({@code leadCA}).
+     * Forecasts each plan. Returns a display line per route ({@code tripsCross}) and, in per cent, the saving along
+     * the corridor ({@code gainC}), the cost across it ({@code riseC}) and the advantage over each lesser plan ({@code leadCA}).
      * {@code effectWithout} is published next to the effect measured later.
      */
     Map<String, Object> compare(TwinJobContext context) {
@@ -46,25 +46,14 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
         Outcome baseline = outcomes.getFirst();
         Map<String, Object> variables =
                 new HashMap<>(Map.of("forecast", "made", "effectWithout", TwinJobContext.round(baseline.corridor())));
-        variables.put(
-                "tripsNone",
-                String.format(
-                        Locale.ROOT, "%.0f · %.0f · %.0f", baseline.corridor(), baseline.cross(), baseline.bus()));
+        variables.put("tripsCorridor", formatTrips(outcomes, Outcome::corridor));
+        variables.put("tripsCross", formatTrips(outcomes, Outcome::cross));
+        variables.put("tripsBus", formatTrips(outcomes, Outcome::bus));
         for (Outcome outcome : outcomes.subList(1, outcomes.size())) {
             double gain = percentSaved(baseline.corridor(), outcome.corridor(), baseline);
             double rise = TwinJobContext.round(100 * outcome.cross() / baseline.cross() - 100);
             variables.put("gain" + outcome.plan(), gain);
             variables.put("rise" + outcome.plan(), rise);
-            variables.put(
-                    "trips" + outcome.plan(),
-                    String.format(
-                            Locale.ROOT,
-                            TRIPS_FORMAT,
-                            outcome.corridor(),
-                            -gain,
-                            outcome.cross(),
-                            rise,
-                            outcome.bus()));
             for (Outcome lesser : outcomes.subList(1, outcome.plan().ordinal())) {
                 variables.put(
                         "lead" + outcome.plan() + lesser.plan(),
@@ -72,6 +61,19 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
             }
         }
         return variables;
+    }
+
+    /** Lists a route's travel time without measures, then under each plan. The text suits every language. */
+    private static String formatTrips(List<Outcome> outcomes, ToDoubleFunction<Outcome> route) {
+        double baseline = route.applyAsDouble(outcomes.getFirst());
+        StringJoiner line = new StringJoiner(" · ", String.format(Locale.ROOT, "%.0f s → ", baseline), "");
+        for (Outcome outcome : outcomes.subList(1, outcomes.size())) {
+            double seconds = route.applyAsDouble(outcome);
+            String change =
+                    baseline > 0 ? String.format(Locale.ROOT, " (%+.1f%%)", 100 * seconds / baseline - 100) : "";
+            line.add(String.format(Locale.ROOT, "%s: %.0f s%s", outcome.plan(), seconds, change));
+        }
+        return line.toString();
     }
 
     private static double percentSaved(double from, double to, Outcome baseline) {

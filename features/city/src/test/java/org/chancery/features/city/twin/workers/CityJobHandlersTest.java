@@ -83,7 +83,9 @@ class CityJobHandlersTest {
     void plansAreComparedInPerCentOrNotAtAll() {
         assertThat(runJob("twin-what-if", CORRIDOR))
                 .containsAllEntriesOf(Map.of("gainB", 50.0, "riseC", 15.0, "leadCA", 12.0))
-                .containsEntry("tripsC", "300 (-60%) · 207 (+15.0%) · 300");
+                .containsEntry("tripsCorridor", "750 s → A: 390 s (-48.0%) · B: 375 s (-50.0%) · C: 300 s (-60.0%)")
+                .containsEntry("tripsCross", "180 s → A: 184 s (+2.2%) · B: 185 s (+2.8%) · C: 207 s (+15.0%)")
+                .containsEntry("tripsBus", "700 s → A: 400 s (-42.9%) · B: 330 s (-52.9%) · C: 300 s (-57.1%)");
         city.forecast = List.of();
         assertThat(runJob("twin-what-if", CORRIDOR))
                 .containsOnlyKeys("forecast", "effectWithout")
