@@ -18,7 +18,13 @@ public final class StarterServiceTemplate {
     private static final String CODE = "[a-z][a-z0-9]{1,19}";
 
     private static final List<String> SUFFIXES = List.of(
-            ".bpmn", "-start.form", "-examine.form", "_en.properties", "_zh_CN.properties", "-granted.scenario");
+            ".bpmn",
+            "-start.form",
+            "-examine.form",
+            "-triage.dmn",
+            "_en.properties",
+            "_zh_CN.properties",
+            "-granted.scenario");
 
     private StarterServiceTemplate() {}
 

@@ -33,7 +33,6 @@ class ServiceTutorialTest {
         CommandRun.of("service", "new", pack.toString(), "--key=dog", "--title=Dog licence", "--department=amr");
 
         edit("dog-start.form", FIRST_COMPONENT, blocks.next());
-        edit("dog-examine.form", FIRST_COMPONENT, blocks.next());
         Files.writeString(pack.resolve("dog-fee.dmn"), blocks.next());
         Files.writeString(pack.resolve("dogs.register"), blocks.next());
         edit("dog.bpmn", "<bpmn:incoming>f-grant</bpmn:incoming>", "");

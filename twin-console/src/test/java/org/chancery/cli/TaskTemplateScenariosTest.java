@@ -36,6 +36,7 @@ class TaskTemplateScenariosTest {
             it is 2026-11-23 09:00
             the applicant files
                 applicantName = 马示例
+                caseTitle = Rex
                 request = Rex
             """;
 

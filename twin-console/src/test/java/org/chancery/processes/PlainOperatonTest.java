@@ -81,9 +81,9 @@ class PlainOperatonTest {
 
     @Test
     void serviceMadeOfTemplatesRuns() {
-        assertThat(run("stall", Map.of(), Map.of("decision", "grant")))
+        assertThat(run("stall", Map.of("urgent", false), Map.of("decision", "grant")))
                 .containsExactly("startClock", "examine", "issuePermit", "tellGranted");
-        assertThat(run("stall", Map.of(), Map.of("decision", "refuse")))
+        assertThat(run("stall", Map.of("urgent", false), Map.of("decision", "refuse")))
                 .containsExactly("startClock", "examine", "tellRefused");
     }
 

@@ -98,6 +98,14 @@ class StarterServiceTemplateIT {
                     .contains(legal.workingDays(monday.instant(), 5).at());
             assertThat(first.summary().statutory())
                     .contains(legal.workingDays(monday.instant(), 20).at());
+            assertThat(List.of(first, second))
+                    .extracting(view -> view.summary().title())
+                    .containsExactly("Stall a", "Stall c");
+            assertThat(engine.cases()
+                            .auditTrail(CLERK, first.summary().number())
+                            .toString())
+                    .contains("handling=fast");
+            assertThat(engine.inboxes().searchCases(CLERK, "stall 000002")).containsExactly(second.summary());
             assertThat(permitNumber(first)).contains("STALL-000001");
             assertThat(permitNumber(second)).contains("STALL-000002");
             assertThat(refused.summary().status()).isEqualTo(CaseService.Status.REFUSED);
@@ -119,8 +127,20 @@ class StarterServiceTemplateIT {
     }
 
     private static CaseService.View submitAndDecide(Engine engine, String key, Map<String, Object> decision) {
-        String number = RETRY.call(() ->
-                engine.cases().start(TRADER, "stall", Map.of("applicantName", "Ma Lan", "request", "Melons"), key));
+        String number = RETRY.call(() -> engine.cases()
+                .start(
+                        TRADER,
+                        "stall",
+                        Map.of(
+                                "applicantName",
+                                "Ma Lan",
+                                "caseTitle",
+                                "Stall " + key,
+                                "request",
+                                "Melons",
+                                "urgent",
+                                key.equals("a")),
+                        key));
         String task = engine.tasks().inbox(CLERK, number).getFirst().id();
         RETRY.run(() -> engine.tasks().claim(CLERK, task));
         RETRY.complete(engine.tasks(), CLERK, task, decision);

@@ -433,6 +433,7 @@ class RegisterConsoleIT {
         ModelFiles added = drafts.files(analyst, drafts.get(analyst, draft).latestRevision());
         assertThat(engine.service(ModelCheckService.class).check(analyst, added))
                 .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
+        assertThat(added.texts().get("wells.register")).contains("\"documents\": {\"certificate\"");
         assertThat(page.locator(".form-canvas label")).hasText("Entry number");
         page.locator(".edit-rules summary").click();
         assertThat(page.locator(".edit-rules")).containsText("document.licence.title");
