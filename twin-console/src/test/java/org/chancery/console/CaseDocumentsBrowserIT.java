@@ -124,7 +124,7 @@ class CaseDocumentsBrowserIT {
         assertThat(first.locator(".documents [value=legalRepName]")).not().isChecked();
         assertThat(first.locator(".documents .papers a")).hasText("示范路88号.pdf");
         assertThat(first.locator(".task-trail"))
-                .containsText(Pattern.compile("\\d:\\d\\d\\s*王敏，[^:]*已上传材料\\s*账本第 \\d+ 条"));
+                .containsText(Pattern.compile("\\d:\\d\\d\\s*王敏，[^:]*已上传材料\\s*第 \\d+ 条存证记录"));
         String link = first.locator(".task-beside .documents .papers a").getAttribute("href");
         Assertions.assertThat(first.request().get(link).body()).isEqualTo(LEASE);
 

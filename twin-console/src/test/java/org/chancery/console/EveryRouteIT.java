@@ -67,6 +67,8 @@ class EveryRouteIT {
                 new RouteCheck("analyst", "workbench/compare", "?before=est:1&after=est:2", ".change-list"),
                 new RouteCheck("analyst", "in-force", "?service=est", "#in-force-proof"),
                 new RouteCheck("officer", "erasures", "", ROW),
+                new RouteCheck("admin", "overview", "", "#health li"),
+                new RouteCheck("admin", "verify/console", "", ".drop"),
                 new RouteCheck("admin", "models", "", ROW),
                 new RouteCheck("admin", "organisation", "?of=amr", ROW),
                 new RouteCheck("admin", "users", "", ROW),

@@ -195,5 +195,9 @@ class ShardsBrowserIT {
                         "chancery_cases_open 0.0",
                         "chancery_cases_open{shard=\"east\"} 1.0",
                         "chancery_deviations{shard=\"east\",witness=");
+
+        admin.navigate("overview");
+        assertThat(admin.locator("#health .notice-title")).hasText("系统存在异常");
+        assertThat(admin.locator("#health .tone-over a[href=shards]")).containsText("存证服务");
     }
 }

@@ -15,6 +15,7 @@ import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
@@ -51,7 +52,7 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         this.engine = engine;
         this.time = time;
         addClassName("wide");
-        search.setLabel(t("cases.search"));
+        search.setLabel(t(applicant ? "cases.search" : "cases.search.staff"));
         search.setClearButtonVisible(true);
         search.addKeyPressListener(Key.ENTER, pressed -> navigate(search.getValue(), 0));
         NativeButton go = new ActionButton(t("cases.search.go"), () -> navigate(search.getValue(), 0));
@@ -97,13 +98,19 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         // fetch one extra row to detect a next page
         List<CaseService.Summary> found =
                 engine.cases().list(CurrentUser.actor(), query, page * PAGE_SIZE, PAGE_SIZE + 1);
-        if (found.isEmpty()) {
+        // An issued number is short, so it may also be part of other cases' numbers.
+        List<CaseService.Summary> exact = applicant || page > 0 || query.isBlank()
+                ? List.of()
+                : engine.inboxes().searchCases(CurrentUser.actor(), query);
+        if (found.isEmpty() && exact.isEmpty()) {
             list.add(emptyState());
             return;
         }
         DataTable rows = DataTable.translated(
                 "cases.title", "case.number", "case.subject", "case.status", "case.started", "case.promised");
-        found.stream().limit(PAGE_SIZE).forEach(summary -> addRow(rows, summary));
+        Stream.concat(exact.stream(), found.stream().limit(PAGE_SIZE))
+                .distinct()
+                .forEach(summary -> addRow(rows, summary));
         list.add(rows, pager(found.size() > PAGE_SIZE));
     }
 

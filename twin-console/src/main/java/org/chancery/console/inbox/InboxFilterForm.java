@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.InboxService.Column;
@@ -40,7 +41,7 @@ class InboxFilterForm extends Div {
                 "service",
                 formatter.t("inbox.form.service"),
                 filter.service(),
-                toOptions(steps, Step::service, formatter::service));
+                HtmlSelect.sortByLabel(toOptions(steps, Step::service, formatter::service), getLocale()));
         LabelledField step = addSelect(
                 "step",
                 formatter.t("inbox.form.step"),

@@ -75,6 +75,9 @@ public class ModelsView extends AbstractConsoleView implements BeforeEnterObserv
                 .orElse("");
         showVersions();
         showDiagram();
+        if (!selectedId.isEmpty()) {
+            diagramArea.getElement().executeJs("this.scrollIntoView()"); // the list may be longer than the window
+        }
     }
 
     private void showVersions() {

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.HtmlCheckboxGroup;
+import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.OrganisationService.Member;
@@ -54,7 +55,10 @@ class SubstitutionForm extends OrganisationEditForm {
         LabelledField from = dateField("from", today);
         LabelledField until = dateField("until", today);
         HtmlCheckboxGroup scope = new HtmlCheckboxGroup(
-                getTranslation("duties.field.services"), List.copyOf(services.keySet()), services::get);
+                getTranslation("duties.field.services"),
+                List.copyOf(HtmlSelect.sortByLabel(services, getLocale()).keySet()),
+                services::get);
+        scope.addClassName("in-columns");
         add(scope.withHint(getTranslation("duties.services.hint")));
         addSubmitButton(getTranslation("duties.cover.do"), () -> {
             SubstitutionTerms substitution = new SubstitutionTerms(

@@ -18,9 +18,9 @@ import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
@@ -70,12 +70,12 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         QueryParameters parameters = event.getLocation().getQueryParameters();
-        Map<String, String> services = new LinkedHashMap<>();
-        context.engine().models().versions().stream()
-                .map(ModelService.Version::key)
-                .distinct()
-                .sorted()
-                .forEach(key -> services.put(key, context.serviceTitle(key, getLocale())));
+        Map<String, String> services = HtmlSelect.sortByLabel(
+                context.engine().models().versions().stream()
+                        .map(ModelService.Version::key)
+                        .distinct()
+                        .collect(Collectors.toMap(key -> key, key -> context.serviceTitle(key, getLocale()))),
+                getLocale());
         content.removeAll();
         if (services.isEmpty()) {
             content.add(new Paragraph(t("models.none")));

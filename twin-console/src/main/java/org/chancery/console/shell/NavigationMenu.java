@@ -36,6 +36,7 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
 
     /** One item per page. If two items share a path, the first that matches the user applies. */
     static final List<NavigationItem> ITEMS = List.of(
+            item("overview.title", "overview", Group.WORK, "chart", ADMINISTRATOR),
             item("nav.apply", PortalPaths.HOME, Group.WORK, "apply", APPLICANT),
             item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
             item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK, SUPERVISOR),
@@ -67,12 +68,13 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
     static final List<Map.Entry<Role, String>> HOMES = List.of(
             Map.entry(APPLICANT, "cases"),
             Map.entry(CITY_OPERATOR, "ledger"),
-            Map.entry(CLERK, "inbox"),
             Map.entry(SUPERVISOR, "deadlines"),
+            Map.entry(CLERK, "inbox"),
             Map.entry(PROCESS_OPERATOR, "incidents"),
             Map.entry(ANALYST, "workbench"),
             Map.entry(DATA_OFFICER, "erasures"),
-            Map.entry(AUDITOR, "audit"));
+            Map.entry(AUDITOR, "audit"),
+            Map.entry(ADMINISTRATOR, "overview"));
 
     private static final int MAX_SHORTCUTS = 9;
 

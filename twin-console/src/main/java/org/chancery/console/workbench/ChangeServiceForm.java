@@ -1,5 +1,7 @@
 package org.chancery.console.workbench;
 
+import java.text.Collator;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,7 +28,10 @@ class ChangeServiceForm extends NewDraftForm {
                 "change-service",
                 text("service"),
                 text("service.none"),
-                activeVersions.stream().map(ModelRevisionRef::text).toList(),
+                activeVersions.stream()
+                        .map(ModelRevisionRef::text)
+                        .sorted(Comparator.comparing(this::versionLabel, Collator.getInstance(getLocale())))
+                        .toList(),
                 this::versionLabel);
         fields.add(service);
         description = addTextField("what", text("what.hint"));

@@ -9,7 +9,6 @@ import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +64,6 @@ public class WorkbenchView extends AbstractConsoleView {
         return newestFirst.stream()
                 .filter(version -> seen.add(version.key()))
                 .map(version -> new ModelRevisionRef.DeployedVersion(version.key(), version.version()))
-                .sorted(Comparator.comparing(ModelRevisionRef.DeployedVersion::service))
                 .toList();
     }
 

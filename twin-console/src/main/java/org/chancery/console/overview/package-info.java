@@ -1,0 +1,2 @@
+/** The administrator's start page. */
+package org.chancery.console.overview;
