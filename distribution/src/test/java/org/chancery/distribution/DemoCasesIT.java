@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.function.Function;
 import org.chancery.Application;
 import org.chancery.console.account.AccountStore;
+import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.SlaService;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,16 @@ class DemoCasesIT {
             assertThat(cases)
                     .extracting(summary -> summary.status().name())
                     .contains("OPEN", "SUPPLEMENT_ASKED", "GRANTED", "GRANTED_IN_PART", "REFUSED", "COMPLETED");
+            Actor auditor = application
+                    .getBean(AccountStore.class)
+                    .findByUsername("auditor")
+                    .orElseThrow()
+                    .actor();
+            assertThat(cases)
+                    .flatMap(summary -> engine.service(SlaService.class).status(auditor, summary.number()).stream()
+                            .toList())
+                    .extracting(status -> status.state().name())
+                    .contains("PAUSED", "CLOSED");
             assertThat(casesOf.apply("founder")).hasSizeBetween(3, 30);
         }
     }

@@ -186,7 +186,9 @@ class BusinessRegistrationBrowserIT {
         clerks.forEach(BusinessRegistrationBrowserIT::claimFirstTask);
         clerks.forEach(clerk -> {
             assertThat(clerk.locator(".task-list a")).hasCount(1); // none sees the bank's work
-            new FormJsPage(clerk).tick("通过").submit();
+            FormJsPage form = new FormJsPage(clerk).tick("通过");
+            clerk.locator(".task-work input[id*=Number]").fill("6501-0001");
+            form.submit();
         });
         clerks.forEach(clerk ->
                 BrowserRetry.awaitOrRetry(clerk, () -> new FormJsPage(clerk).submit(), clerk.locator(".notice-done")));

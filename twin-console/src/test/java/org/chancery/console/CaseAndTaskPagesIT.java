@@ -6,14 +6,29 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.InboxService;
+import org.chancery.engine.ModelFiles;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.Receipt;
+import org.chancery.ledger.node.LedgerNode;
+import org.chancery.ledger.verify.ReceiptVerdict;
+import org.chancery.ledger.verify.ReceiptVerifier;
+import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.processes.StarterServiceTemplate;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -137,12 +152,17 @@ class CaseAndTaskPagesIT {
         page.reload();
         assertThat(page.locator(".trail")).isVisible();
         screens.check(page, "tab-history", "zh-CN");
+        Assertions.assertThat(page.locator(".trail a[download]").all())
+                .extracting(link -> link.getAttribute("aria-label"))
+                .hasSizeGreaterThan(1)
+                .doesNotContainNull()
+                .doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
     @CsvSource({
         "zh-CN,乌鲁木齐白杨软件有限公司,住所不在标准地址库内,原为：",
-        "en,乌鲁木齐沙枣软件有限公司,The registered office is not in the address library,Was:"
+        "en,乌鲁木齐沙枣软件有限公司,The registered office is not on the official address list,Was:"
     })
     void correctionIsHighlightedBesideTheDecision(String language, String company, String problem, String was) {
         Map<String, Object> application = new HashMap<>(RegistrationCaseFixture.application(company));
@@ -154,7 +174,10 @@ class CaseAndTaskPagesIT {
         screens.screenshot(applicant, "case-needed-" + language);
         applicant.locator(".case-needed a").click();
         assertThat(applicant.locator(".task-problems li")).hasText(new String[] {problem});
+        assertThat(applicant.locator(".task-summary"))
+                .containsText(language.equals("en") ? "Art 16 item (3), Art 19 (2)" : "第十六条第（三）项、第十九条第二款");
         FormJsPage correction = new FormJsPage(applicant).text("address", "示范路88号");
+        assertThat(applicant.locator(".task-work .fjs-form-field-checkbox")).hasCount(0);
         screens.check(applicant, "task-correction", language);
         correction.submitUntil(applicant.locator(".notice-done"));
         applicant.context().close();
@@ -193,7 +216,7 @@ class CaseAndTaskPagesIT {
 
         Locator summary = page.locator(".task-summary");
         assertThat(summary).containsText("Business scopeSoftware development, Retail of daily goods");
-        assertThat(summary.locator(".decision-output")).hasText("Outcome of the check: accept");
+        assertThat(summary.locator(".decision-output")).hasText("Outcome of the check: Accepted");
         assertThat(summary).containsText("Decision on registrationGrant");
         assertThat(summary).containsText("Name of the legal representative李云杉");
         assertThat(summary.locator(".hint")).containsText("Identity number of the legal representative");
@@ -203,5 +226,138 @@ class CaseAndTaskPagesIT {
         screens.screenshot(page, "task-long-form");
         page.keyboard().press("Control+Alt+l");
         assertThat(page.locator(".back")).isFocused();
+    }
+
+    @Test
+    void diagramLogoIsVisibleOutsideTheDrawing() {
+        Page page = console.openAs("founder", "en", ColorScheme.LIGHT, 390, 844);
+        page.navigate("case/" + refused + "?tab=diagram");
+        page.locator(".djs-shape").first().waitFor();
+        page.locator(".diagram-buttons").scrollIntoViewIfNeeded();
+
+        assertOnScreen(page, ".bjs-powered-by");
+        BoundingBox logo = page.locator(".bjs-powered-by").boundingBox();
+        BoundingBox drawing = page.locator(".diagram-canvas").boundingBox();
+        Assertions.assertThat(logo.y).isGreaterThanOrEqualTo(drawing.y + drawing.height);
+        Assertions.assertThat(logo.x + logo.width)
+                .isLessThan(page.locator(".diagram-buttons button").first().boundingBox().x);
+        screens.screenshot(page, "diagram-logo");
+    }
+
+    @Test
+    void departmentCannotApproveWithoutItsNumber() {
+        String number = createRegistered("乌鲁木齐雪松软件有限公司");
+
+        RegistrationCaseFixture.APPROVALS.forEach((person, approval) -> {
+            Map<String, Object> values = new HashMap<>(approval);
+            values.keySet().removeIf(key -> key.endsWith("Number"));
+            Assertions.assertThatThrownBy(() -> RegistrationCaseFixture.complete(console, person, number, values))
+                    .as(person)
+                    .isInstanceOf(EngineException.InvalidInput.class);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"licenceNumber,乌鲁木齐银杏软件有限公司", "creditCode,乌鲁木齐梧桐软件有限公司"})
+    void staffFindACaseByWhatItIssued(String field, String company) {
+        String number = createRegistered(company);
+        String issued = fieldValue(number, field);
+
+        Page page = console.openAs("registrar");
+        page.navigate("cases?q=" + issued);
+        assertThat(page.locator(".rows .case-number")).hasText(number);
+        InboxService inbox = console.bean(Engine.class).inboxes();
+        Assertions.assertThat(inbox.searchCases(RegistrationCaseFixture.actor(console, "bank"), issued))
+                .extracting(CaseService.Summary::number)
+                .containsExactly(number);
+        Assertions.assertThat(inbox.searchCases(RegistrationCaseFixture.actor(console, "land"), issued))
+                .isEmpty();
+    }
+
+    @Test
+    void caseRecordShowsWhatWasIssuedAndNoReceiptShowsTheApplicantTheRiskScore() throws Exception {
+        String number = createRegistered("乌鲁木齐青松软件有限公司");
+        console.awaitCheckpoint();
+        CaseService cases = console.bean(Engine.class).cases();
+        Actor founder = RegistrationCaseFixture.actor(console, "founder");
+
+        Assertions.assertThat(disclosed(cases.proofPage(founder, number).receipts()))
+                .contains("companyName", "creditCode", "licenceNumber")
+                .doesNotContain("applicant", "outputs.riskScore");
+        Assertions.assertThat(disclosed(receipts(founder, number)))
+                .contains("creditCode")
+                .noneMatch(name -> name.endsWith("riskScore"));
+        Assertions.assertThat(receipts(founder, number))
+                .noneMatch(receipt -> receipt.text().contains("\"riskScore\":"));
+        Assertions.assertThat(cases.auditTrail(founder, number).toString()).doesNotContain("riskScore=");
+        Assertions.assertThat(disclosed(receipts(RegistrationCaseFixture.actor(console, "auditor"), number)))
+                .contains("outputs.riskScore");
+    }
+
+    @Test
+    void urgentServiceShowsItsOwnTextInsteadOfTheDaysLeft() {
+        ModelFiles starter = StarterServiceTemplate.files("flood", "Flood", "city");
+        String texts = starter.texts().get("flood_en.properties") + "clock.onTime=Handled within minutes.\n";
+        Engine engine = console.bean(Engine.class);
+        engine.models()
+                .deploy(
+                        RegistrationCaseFixture.actor(console, "analyst"),
+                        "flood",
+                        starter.with(Map.of("flood_en.properties", texts)).resources());
+        String number = engine.cases()
+                .start(
+                        RegistrationCaseFixture.actor(console, "founder"),
+                        "flood",
+                        Map.of("applicantName", "Ma Lan", "caseTitle", "East gate", "request", "Pumps"),
+                        "flood");
+
+        Page page = console.openAs("city", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("case/" + number);
+
+        assertThat(page.locator(".clock-line")).hasText("Handled within minutes.");
+        assertThat(page.locator(".clock-why")).not().containsText("promised");
+        page.navigate(taskUrl("city", number));
+        assertThat(page.locator(".task-summary")).containsText("Handling: Standard");
+        screens.screenshot(page, "task-starter");
+    }
+
+    private static String createRegistered(String company) {
+        String number = RegistrationCaseFixture.submit(console, company);
+        RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
+        return number;
+    }
+
+    private static String fieldValue(String number, String name) {
+        return console
+                .bean(Engine.class)
+                .cases()
+                .view(RegistrationCaseFixture.actor(console, "founder"), number)
+                .fields()
+                .stream()
+                .filter(field -> field.name().equals(name))
+                .findFirst()
+                .flatMap(CaseService.Field::value)
+                .orElseThrow();
+    }
+
+    private static List<Receipt> receipts(Actor actor, String number) {
+        CaseService cases = console.bean(Engine.class).cases();
+        return cases.auditTrail(actor, number).stream()
+                .map(CaseService.Step::leaf)
+                .distinct()
+                .map(leaf -> cases.receipt(actor, number, leaf))
+                .toList();
+    }
+
+    /** Verifies the receipts and returns the names of the values that they disclose. */
+    private static List<String> disclosed(List<Receipt> receipts) throws Exception {
+        String key = console.bean(LedgerNode.class).verifierKey();
+        CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(key))));
+        return receipts.stream()
+                .map(receipt -> verifier.verify(receipt.text().getBytes(StandardCharsets.UTF_8)))
+                .flatMap(verdict -> ((ReceiptVerdict.Valid) verdict).values().stream())
+                .filter(value -> value.opened().isPresent())
+                .map(CommittedValue::name)
+                .toList();
     }
 }

@@ -261,11 +261,8 @@ class MaliciousLeaderIT {
 
     /** Completes each department's task, as if the registrar had granted the case. */
     private static void approveInAllDepartments(String number) {
-        Map.of("seal", "seal", "social", "hrss", "medical", "nhsa", "fund", "hpf", "bank", "bank")
-                .forEach((person, step) ->
-                        RegistrationCaseFixture.complete(console, person, number, Map.of(step + "Outcome", "approve")));
-        RegistrationCaseFixture.complete(
-                console, "tax", number, Map.of("taxOutcome", "approve", "monthlyInvoices", 50, "maxAmount", 100_000));
+        RegistrationCaseFixture.APPROVALS.forEach(
+                (person, values) -> RegistrationCaseFixture.complete(console, person, number, values));
     }
 
     @Test

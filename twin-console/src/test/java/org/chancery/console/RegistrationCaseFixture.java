@@ -20,12 +20,21 @@ public record RegistrationCaseFixture(String number) {
 
     /** The values that the six departments enter after the registrar, by user name. */
     public static final Map<String, Map<String, Object>> APPROVALS = Map.of(
-            "seal", Map.of("sealOutcome", "approve"),
-            "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
-            "social", Map.of("hrssOutcome", "approve"),
-            "medical", Map.of("nhsaOutcome", "approve"),
-            "fund", Map.of("hpfOutcome", "approve"),
-            "bank", Map.of("bankOutcome", "approve"));
+            "seal", Map.of("sealOutcome", "approve", "sealNumber", "6501020031842"),
+            "tax",
+                    Map.of(
+                            "taxOutcome",
+                            "approve",
+                            "taxNumber",
+                            "650102202604417",
+                            "monthlyInvoices",
+                            25,
+                            "maxAmount",
+                            10000),
+            "social", Map.of("hrssOutcome", "approve", "hrssNumber", "65010048213"),
+            "medical", Map.of("nhsaOutcome", "approve", "nhsaNumber", "65010093027"),
+            "fund", Map.of("hpfOutcome", "approve", "hpfNumber", "201000584312"),
+            "bank", Map.of("bankOutcome", "approve", "bankNumber", "YY-2026-0417"));
 
     /** Returns the founder's application form; all people and companies are fictitious. */
     public static Map<String, Object> application(String company) {

@@ -44,7 +44,7 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         workbench.drafts().save(analyst, first, changedFiles(base), Set.of());
         assertThat(page.locator(".change-list > ol > li")).containsText(new String[] {
             "department: was “bank”, is “tax”",
-            "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
+            "“Invoice quota”, row 4, Maximum invoices per month: was 50, is 80.",
             "maximum length: was “120”, is “80”",
             "task listener on “create”: was not set",
             "The decision step “Invoice quota” was moved",

@@ -103,7 +103,15 @@ public final class RegistrationWorkload {
         return List.of(
                 Map.of("registrarDecision", "grant"),
                 Map.of("sealOutcome", "approve", "sealNumber", "65010" + reference),
-                Map.of("taxOutcome", "approve", "monthlyInvoices", 50, "maxAmount", 100_000),
+                Map.of(
+                        "taxOutcome",
+                        "approve",
+                        "taxNumber",
+                        "T" + reference,
+                        "monthlyInvoices",
+                        50,
+                        "maxAmount",
+                        100_000),
                 Map.of("hrssOutcome", "approve", "hrssNumber", "H" + reference),
                 Map.of("nhsaOutcome", "approve", "nhsaNumber", "N" + reference),
                 Map.of("hpfOutcome", "approve", "hpfNumber", "F" + reference),

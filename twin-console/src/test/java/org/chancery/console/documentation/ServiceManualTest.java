@@ -42,7 +42,7 @@ class ServiceManualTest {
 
         assertThat(page.select("#steps .name").eachText())
                 .startsWith("Application submitted")
-                .containsSubsequence("Ask once for what is missing", "Accepted", "Bank account booking");
+                .containsSubsequence("Send the correction notice", "Accepted", "Bank account booking");
         assertThat(page.select("#steps tr:contains(Art 19)").text())
                 .contains("Market Regulation (registrar)", "Form: F", "Target: 8 h", "Due: the promised limit");
         assertThat(page.select("#steps").text()).contains("(if outcome = \"supplement\")", "May be cut short by");

@@ -40,7 +40,7 @@ class BusinessRegistrationHistoryTest {
             complete(engine, "amr", Map.of("registrarDecision", "grant"));
             complete(engine, "tax", RegistrationCaseFixture.APPROVALS.get("tax"));
             for (String department : List.of("seal", "hrss", "nhsa", "hpf", "bank")) {
-                complete(engine, department, Map.of(department + "Outcome", "approve"));
+                complete(engine, department, Map.of(department + "Outcome", "approve", department + "Number", "1"));
             }
 
             RegistrationHistoryAssertions.assertReproducible(engine);

@@ -70,8 +70,8 @@ class BusinessRegistrationScenarioIT {
                                 "\"outcome\":\"refuse\"",
                                 "\"representativeEligible\":false",
                                 "\"identitiesConfirmed\":")
-                        .contains(
-                                "\"representative-ineligible\"", "\"riskScore\":", "\"capitalClass\":", "\"small-low\"")
+                        .contains("\"representative-ineligible\"", "\"risk-base\"", "\"capitalClass\":", "\"mode\":")
+                        .doesNotContain("\"riskScore\":", "\"small-low\"")
                         .doesNotContain("\"legalRepBarred\":", "\"barredUntil\":")
                         .doesNotContain("LEGAL_REP_", "\"registeredCapital\":", "\"staffExpected\":")
                         .doesNotContain("\"companiesAtAddress\":", "\"monthlyInvoices\":", "\"maxAmount\":");

@@ -76,10 +76,8 @@ class ProcessMiningIT {
         String number = RegistrationCaseFixture.submit(console, application);
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
         for (String one : departments) {
-            Map<String, Object> form = one.equals("tax")
-                    ? Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 100_000)
-                    : Map.of(one + "Outcome", "approve");
-            RegistrationCaseFixture.complete(console, CLERKS.getOrDefault(one, one), number, form);
+            String clerk = CLERKS.getOrDefault(one, one);
+            RegistrationCaseFixture.complete(console, clerk, number, RegistrationCaseFixture.APPROVALS.get(clerk));
         }
     }
 
