@@ -59,6 +59,13 @@ class DemoCaseGenerator {
      */
     record Plan(LinkedHashMap<String, Integer> scenarios, LinkedHashMap<String, List<String>> variants) {
 
+        static Map<String, Plan> byPack() {
+            Map<String, Plan> plans = new LinkedHashMap<>();
+            ShippedPacks.demoPlans()
+                    .forEach((pack, json) -> plans.put(pack, JsonMapper.shared().readValue(json, Plan.class)));
+            return plans;
+        }
+
         String vary(String text, int run) {
             String varied = text;
             for (Map.Entry<String, List<String>> variant : variants.entrySet()) {
@@ -152,12 +159,10 @@ class DemoCaseGenerator {
                 .map(ModelService.Version::key)
                 .collect(Collectors.toSet());
         List<Run> runs = new ArrayList<>();
-        ShippedPacks.demoPlans().forEach((pack, json) -> {
-            Plan plan = JsonMapper.shared().readValue(json, Plan.class);
-            plan.scenarios()
-                    .forEach((scenario, times) -> runs.addAll(Collections.nCopies(
-                            times, new Run(ShippedPacks.files(pack), plan, scenario + ModelFiles.SCENARIO))));
-        });
+        Plan.byPack()
+                .forEach((pack, plan) -> plan.scenarios()
+                        .forEach((scenario, times) -> runs.addAll(Collections.nCopies(
+                                times, new Run(ShippedPacks.files(pack), plan, scenario + ModelFiles.SCENARIO)))));
         runs.removeIf(run -> !deployed.contains(run.service()));
         return runs;
     }

@@ -10,14 +10,13 @@ import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.scenario.ScenarioExampleFinder;
 import org.chancery.processes.ShippedPacks;
 import org.springframework.context.annotation.Profile;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Takes a form's example data from the scenarios of the shipped packs. */
 @Profile("demo")
 class DemoExampleProvider implements FormExampleProvider {
 
-    /** The numbers that follow those of a pack's example cases and still give valid values. */
-    private static final int SPARE_RUNS = 100;
+    /** Examples take the run numbers that follow those of the example cases, so their names are still free. */
+    private static final int SPARE_RUNS = 60;
 
     private final AtomicInteger next = new AtomicInteger(new Random().nextInt(SPARE_RUNS));
 
@@ -29,18 +28,21 @@ class DemoExampleProvider implements FormExampleProvider {
         } catch (FormSchema.MalformedException unusable) {
             return Map.of();
         }
-        int spare = Math.floorMod(next.getAndIncrement(), SPARE_RUNS) + 1;
-        return ShippedPacks.demoPlans().entrySet().stream()
-                .flatMap(pack -> finder(pack.getKey(), pack.getValue(), spare).find(service, element, form).stream())
+        Map<String, DemoCaseGenerator.Plan> plans = DemoCaseGenerator.Plan.byPack();
+        int planned = plans.values().stream()
+                .flatMap(plan -> plan.scenarios().values().stream())
+                .mapToInt(Integer::intValue)
+                .sum();
+        int run = planned + 1 + Math.floorMod(next.getAndIncrement(), SPARE_RUNS);
+        return plans.entrySet().stream()
+                .flatMap(pack -> finder(pack.getKey(), pack.getValue(), run).find(service, element, form).stream())
                 .findFirst()
                 .orElse(Map.of());
     }
 
     /** Varies the scenarios, so that each example has a name and numbers of its own. Those of the plan come first. */
-    private static ScenarioExampleFinder finder(String name, String planJson, int spare) {
+    private static ScenarioExampleFinder finder(String name, DemoCaseGenerator.Plan plan, int run) {
         ModelFiles pack = ShippedPacks.files(name);
-        DemoCaseGenerator.Plan plan = JsonMapper.shared().readValue(planJson, DemoCaseGenerator.Plan.class);
-        int run = plan.scenarios().values().stream().mapToInt(Integer::intValue).sum() + spare;
         Map<String, String> files = new LinkedHashMap<>();
         plan.scenarios().keySet().forEach(scenario -> files.put(scenario + ModelFiles.SCENARIO, ""));
         files.putAll(pack.filterBySuffix(ModelFiles.SCENARIO));

@@ -124,6 +124,7 @@ class CounterAndWithdrawalIT {
         assertThat(page.locator(".case-outcome h2")).hasText("Withdrawn");
         assertThat(page.locator(".case-outcome h2")).isInViewport();
         assertThat(page.locator("#withdraw")).isHidden();
+        assertThat(page.locator(".clock")).isHidden();
         screens.check(page, "withdrawn", "en");
         assertThat(engine.tasks().inbox(RegistrationCaseFixture.actor(console, "registrar"), number))
                 .isEmpty();
@@ -141,6 +142,7 @@ class CounterAndWithdrawalIT {
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
 
         assertThat(page.locator("#withdraw")).isHidden();
+        assertThat(page.locator(".clock")).isHidden();
     }
 
     private static void identify(Page clerk, String username, String name) {

@@ -228,7 +228,8 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         updateHistoryBanner(now);
         setPageTitle(view.summary().title().isEmpty() ? number : view.summary().title());
         header.show(view.summary());
-        clock.show(now.at() == NOW ? number : "");
+        boolean withdrawn = view.summary().status() == CaseService.Status.WITHDRAWN; // the office met no deadline
+        clock.show(now.at() == NOW && !withdrawn ? number : "");
         diagram.show(view);
         BpmnElementClassifier elements =
                 BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
