@@ -36,7 +36,7 @@ class ChanceryForm extends HTMLElement {
       const plainInput = event.target.matches(':is(.fjs-form-field-textfield, .fjs-form-field-number) input:not([list])');
       if (event.key !== 'Enter' || event.isComposing || !plainInput || this.onlyRow === undefined) return;
       event.preventDefault();
-      this.submit();
+      this.submit('next');
     });
   }
 

@@ -43,6 +43,21 @@ abstract class ApplicationDraftChecks extends AbstractCaseDocumentChecks {
     }
 
     @Test
+    void savingAgainCreatesNoKeyAndNewDraftsAreLimited() throws SQLException {
+        drafts.save(applicant, "licence", Map.of("company", "first"));
+        drafts.save(applicant, "licence", Map.of("company", "second"));
+        assertThat(countRows("CH_APPLICATION_DRAFT", "PERSON_ID_", applicant.personId()))
+                .isEqualTo(1);
+
+        assertRejected("document.rate-limited", () -> {
+            for (int draft = 0; draft < 11; draft++) {
+                drafts.delete(applicant, "licence");
+                drafts.save(applicant, "licence", Map.of());
+            }
+        });
+    }
+
+    @Test
     void keyOfAnExpiredDraftIsErased() throws SQLException {
         drafts.save(applicant, "licence", Map.of("company", "unsent"));
         String keyId;

@@ -67,6 +67,11 @@ final class ApplicationFixture implements AutoCloseable {
             Map.entry("issues", ISSUE),
             Map.entry("callsIssue", "<callActivity id='step' calledElement='numbering'/>"),
             Map.entry("pays", "<serviceTask id='step' camunda:type='external' camunda:topic='it-pay'/>"),
+            Map.entry("paysLate", """
+                    <serviceTask id='step' camunda:type='external' camunda:topic='it-pay'/>
+                    <boundaryEvent id='late' attachedToRef='step'>
+                      <timerEventDefinition><timeDuration>PT1S</timeDuration></timerEventDefinition></boundaryEvent>
+                    <sequenceFlow id='g1' sourceRef='late' targetRef='finish'/>"""),
             Map.entry(
                     "opens",
                     "<serviceTask id='step' camunda:delegateExpression='${openCase}'>"
@@ -90,7 +95,7 @@ final class ApplicationFixture implements AutoCloseable {
         ledger.sides(sides);
         List<ServiceBundle> bundles = List.of(new ServiceBundle("applications", files, Map.of()));
         engine = ShardedEngine.start(
-                new EngineConfig("engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), bundles, Map.of(), false)
+                new EngineConfig("engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), bundles, Map.of(), true)
                         .withTimers(TestTimers.FAST)
                         .withFilingsPerHour(FILINGS_PER_HOUR),
                 ledger,

@@ -92,6 +92,14 @@ class ApplicationWithdrawalIT {
     }
 
     @Test
+    void workersTaskThatTimedOutStillPreventsWithdrawal() {
+        String number = checked("paysLate");
+        await().until(() -> cases.view(applicant, number).tokens().contains("finish"));
+
+        assertRejected("case.withdrawal-has-effect", () -> cases.withdraw(applicant, number));
+    }
+
+    @Test
     void onlyTheApplicantWithdraws() {
         String number = office.apply(applicant, "asks");
         for (Actor other : List.of(CLERK, ADMIN)) {

@@ -51,7 +51,12 @@
     const now = document.querySelector('.screen');
     const heading = now?.querySelector('h1');
     if (!heading || now === screen) return;
-    if (screen && !now.contains(document.activeElement)) put(heading);
+    if (screen && !now.contains(document.activeElement)) {
+      put(heading);
+      // the layout scrolls, not the window, so the router does not reset it
+      for (let part = now; part; part = part.assignedSlot ?? part.parentElement) part.scrollTop = 0;
+      window.scrollTo(0, 0);
+    }
     screen = now;
   }
 

@@ -94,7 +94,7 @@ class CounterAndWithdrawalIT {
     @Test
     void onlyCounterStaffReachTheCounter() {
         Page clerk = console.openAs("counter", "en", ColorScheme.LIGHT, 1280, 800);
-        clerk.navigate("apply/form/est");
+        clerk.navigate("apply/form/est?for=" + founder.personId()); // without identifying them
         assertThat(clerk.locator("#service")).hasValue("est");
         clerk.locator("#no-account summary").click();
         assertThat(clerk.locator("#no-account")).containsText("/register");

@@ -150,7 +150,8 @@ class PortalIT {
 
     @Test
     void trackingShowsTheStatusButNotTheSubject() throws Exception {
-        String shown = track(number, code.toLowerCase(Locale.ROOT).replace('-', ' '));
+        String shown = track(
+                number.toLowerCase(Locale.ROOT), code.toLowerCase(Locale.ROOT).replace('-', ' '));
 
         assertThat(shown)
                 .contains("In progress", "Start a business", "Promised by")

@@ -172,6 +172,10 @@ public final class ScreenChecker {
                   return said.join('\\n');
                 }
                 """);
+        String declared = (String) page.evaluate("document.documentElement.lang");
+        if (!declared.startsWith(language.substring(0, 2))) {
+            findings.add(name + "-" + language + ": the page declares the language " + declared);
+        }
         String uiText = pageText;
         for (String entered : UNTRANSLATED_TEXTS) {
             uiText = uiText.replace(entered, "");

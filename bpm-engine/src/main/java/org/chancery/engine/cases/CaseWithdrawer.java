@@ -8,7 +8,6 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseHistoryService;
@@ -66,12 +65,14 @@ record CaseWithdrawer(RuntimeService runtime, DeploymentResourceCache files) {
         return suspended > 0 ? refuse("case.suspended") : Optional.empty();
     }
 
+    /** A cancelled template has done nothing, but a worker whose task timed out may have acted. */
     private boolean hasLastingEffect(Connection connection, CaseEntity file) {
-        return CaseHistoryService.findUncancelledSteps(connection, file.rootId()).stream()
-                .map(step -> Optional.ofNullable(
-                        files.process(step.definitionId()).steps().get(step.element())))
-                .flatMap(Optional::stream)
-                .anyMatch(ModelStep::lasting);
+        return CaseHistoryService.findReachedSteps(connection, file.rootId()).stream()
+                .anyMatch(reached -> Optional.ofNullable(
+                                files.process(reached.definitionId()).steps().get(reached.element()))
+                        .filter(step -> step.lasting()
+                                && !(reached.cancelled() && step.template().isPresent()))
+                        .isPresent());
     }
 
     private static Optional<EngineException> refuse(String code) {

@@ -27,16 +27,21 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
+    /** The key store remembers every erased key, so new drafts are limited more tightly than saves. */
+    private static final int NEW_DRAFTS_PER_HOUR = 10;
+
     private record Content(String service, Map<String, Object> values) {}
 
     private record StoredDraft(String keyId, Draft draft) {}
 
     private final DocumentContext context;
     private final WriteRateLimiter rateLimiter;
+    private final WriteRateLimiter newDrafts;
 
     DefaultApplicationDraftService(DocumentContext context, WriteRateLimiter rateLimiter) {
         this.context = context;
         this.rateLimiter = rateLimiter;
+        this.newDrafts = new WriteRateLimiter(context.clock(), NEW_DRAFTS_PER_HOUR, "document.rate-limited");
     }
 
     @Override
@@ -55,10 +60,17 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
             throw new NotPermitted("document.draft-too-long", Map.of());
         }
         rateLimiter.acquire(actor.personId(), Math.ceilDiv(json.length, TaskDraftStore.BYTES_PER_PERMIT));
-        String keyId = "draft-" + UUID.randomUUID();
+        String keyId = context.transactions().run(connection -> load(connection, actor, service)).stream()
+                .findFirst()
+                .map(StoredDraft::keyId)
+                .orElseGet(() -> {
+                    newDrafts.acquire(actor.personId(), 1);
+                    return "draft-" + UUID.randomUUID();
+                });
         JointKey key = new JointKey(new CaseKeyProvider(context.keys()).getOrCreate(List.of(actor.personId(), keyId)));
         context.runAs(actor, commandId, connection -> {
             expire(connection, actor, service);
+            Jdbc.update(connection, "delete from CH_APPLICATION_DRAFT where KEY_ID_ = ?", keyId);
             Jdbc.update(
                     connection,
                     "insert into CH_APPLICATION_DRAFT (KEY_ID_, PERSON_ID_, CIPHERTEXT_, EXPIRES_AT_)"
@@ -103,9 +115,7 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
 
     /** Returns whether the user had a draft for the service. */
     private boolean expire(Connection connection, Actor actor, String service) {
-        List<StoredDraft> drafts = load(connection, actor).stream()
-                .filter(stored -> stored.draft().service().equals(service))
-                .toList();
+        List<StoredDraft> drafts = load(connection, actor, service);
         for (StoredDraft stored : drafts) {
             Jdbc.update(
                     connection,
@@ -115,6 +125,12 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
                     stored.keyId());
         }
         return !drafts.isEmpty();
+    }
+
+    private List<StoredDraft> load(Connection connection, Actor actor, String service) {
+        return load(connection, actor).stream()
+                .filter(stored -> stored.draft().service().equals(service))
+                .toList();
     }
 
     private List<StoredDraft> load(Connection connection, Actor actor) {

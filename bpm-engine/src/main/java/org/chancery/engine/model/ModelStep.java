@@ -82,7 +82,11 @@ public record ModelStep(
     /** Returns whether the node broadcasts a signal, or calls a worker or handler, whose effects are unknown. */
     private static boolean actsOutsideCase(BpmnNode node) {
         return node.isThrowing() && node.hasTrigger("signal")
-                || Stream.concat(Stream.of(node.element()), node.definitions().stream())
+                || Stream.of(
+                                Stream.of(node.element()),
+                                node.definitions().stream(),
+                                BpmnDom.extensions(node.element(), "executionListener"))
+                        .flatMap(elements -> elements)
                         .anyMatch(element -> BpmnDom.extension(element, "topic").isPresent()
                                 || BpmnDom.extension(element, "delegateExpression")
                                         .isPresent());

@@ -36,8 +36,8 @@ public record CaseHistoryService(ProcessEngine engine) {
     public record EndedTask(
             String rootId, String definitionId, String element, Optional<String> assignee, Instant endedAt) {}
 
-    /** An element in one version of a process. */
-    public record StepRef(String definitionId, String element) {}
+    /** An element in one version of a process, and whether this instance of it was cancelled. */
+    public record StepRef(String definitionId, String element, boolean cancelled) {}
 
     /** The person who completed a user task. */
     public record TaskPerformer(String process, String element, String person) {}
@@ -149,15 +149,16 @@ public record CaseHistoryService(ProcessEngine engine) {
         return Jdbc.query(connection, sql, row -> row.getString(1), rootId);
     }
 
-    /** Returns the active and completed steps in all of a case's processes, without this transaction's changes. */
-    public static List<StepRef> findUncancelledSteps(Connection connection, String rootId) {
+    /** Returns the steps that any of a case's processes has reached, without this transaction's changes. */
+    public static List<StepRef> findReachedSteps(Connection connection, String rootId) {
         return Jdbc.query(
                 connection,
-                "select distinct PROC_DEF_ID_, ACT_ID_ from ACT_HI_ACTINST where ROOT_PROC_INST_ID_ = ?"
-                        + " and ACT_INST_STATE_ <> ?",
-                row -> new StepRef(row.getString(1), row.getString(2)),
-                rootId,
-                ActivityInstanceState.CANCELED.getStateCode());
+                "select distinct PROC_DEF_ID_, ACT_ID_, ACT_INST_STATE_ from ACT_HI_ACTINST where ROOT_PROC_INST_ID_ = ?",
+                row -> new StepRef(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getInt(3) == ActivityInstanceState.CANCELED.getStateCode()),
+                rootId);
     }
 
     public static List<TaskPerformer> findPerformers(Connection connection, String rootId) {

@@ -37,6 +37,11 @@ import org.chancery.engine.ModelService;
 public class ApplicationFormView extends AbstractConsoleView
         implements HasUrlParameter<String>, ApplicationWizard.Host {
 
+    /** A draft keeps its idempotency key, so that it is sent once even from two devices. No field has this name. */
+    private static final String DRAFT_KEY = "$idempotencyKey";
+
+    private static final String DRAFT_STEP = "$step";
+
     private final transient Engine engine;
     private final transient ModelTextCache texts;
     private final transient ErrorMessages errors;
@@ -44,6 +49,8 @@ public class ApplicationFormView extends AbstractConsoleView
     private transient ApplicationSteps steps;
     private transient ApplicationSubmitter submitter;
     private transient Location location;
+    private transient Optional<String> draftKey = Optional.empty();
+    private int firstStep;
     private ApplicationWizard form;
 
     public ApplicationFormView(Engine engine, ModelTextCache texts, ErrorMessages errors) {
@@ -66,7 +73,7 @@ public class ApplicationFormView extends AbstractConsoleView
                 .getSingleParameter(STEP_PARAMETER)
                 .filter(step -> step.matches("\\d{1,3}"))
                 .map(step -> Integer.parseInt(step) - 1)
-                .orElse(0));
+                .orElse(firstStep));
     }
 
     private void open(String key) {
@@ -81,6 +88,8 @@ public class ApplicationFormView extends AbstractConsoleView
         Optional<ApplicationDraftService.Draft> draft = findDraft();
         Map<String, Object> values = steps.prefill(submitter.accountValues());
         draft.ifPresent(saved -> values.putAll(saved.values()));
+        draftKey = Optional.ofNullable((String) values.remove(DRAFT_KEY));
+        firstStep = values.remove(DRAFT_STEP) instanceof Integer step ? step : 0;
         form = new ApplicationWizard(errors, steps, values, texts.get(service.definitionId(), getLocale()), this);
         form.connectTo(engine.documents());
         if (submitter.isForSelf()) {
@@ -109,8 +118,18 @@ public class ApplicationFormView extends AbstractConsoleView
 
     @Override
     public void submit(Map<String, Object> values) {
-        String number = submitter.submit(service.key(), values, form.idempotencyKey());
-        deleteDraft();
+        String key = draftKey.orElseGet(form::idempotencyKey);
+        String number;
+        try {
+            number = submitter.submit(service.key(), values, key);
+        } catch (EngineException.AlreadyDone sentWithOtherAnswers) {
+            form.clearStoredInput();
+            throw sentWithOtherAnswers;
+        }
+        deleteDraft(key);
+        // A reload during the upload must lead to the confirmation.
+        form.clearStoredInput();
+        UI.getCurrent().getPage().executeJs("history.replaceState(null, '', $0)", "applied/" + number);
         form.attachFiles(
                 number,
                 failures -> UI.getCurrent()
@@ -126,14 +145,21 @@ public class ApplicationFormView extends AbstractConsoleView
 
     /** Files are not saved, so neither are their names. */
     @Override
-    public void saveDraft(Map<String, Object> values) {
-        drafts().save(CurrentUser.actor(), service.key(), steps.withoutFiles(values));
+    public void saveDraft(Map<String, Object> values, int step) {
+        Map<String, Object> saved = steps.withoutFiles(values);
+        saved.put(DRAFT_KEY, draftKey.orElseGet(form::idempotencyKey));
+        saved.put(DRAFT_STEP, step);
+        drafts().save(CurrentUser.actor(), service.key(), saved);
+        form.clearStoredInput();
         UI.getCurrent().navigate(CaseListView.class);
     }
 
-    private void deleteDraft() {
+    /** Keeps the draft of another application. */
+    private void deleteDraft(String sentKey) {
         try {
-            findDraft().ifPresent(draft -> drafts().delete(CurrentUser.actor(), service.key()));
+            findDraft()
+                    .filter(draft -> sentKey.equals(draft.values().get(DRAFT_KEY)))
+                    .ifPresent(draft -> drafts().delete(CurrentUser.actor(), service.key()));
         } catch (EngineException unavailable) {
             // The application was received. The applicant can delete the draft, and it expires in any case.
         }

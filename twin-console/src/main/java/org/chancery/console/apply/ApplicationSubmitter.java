@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.QueryParameters;
+import com.vaadin.flow.server.VaadinSession;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
@@ -25,6 +26,13 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
     /** The query parameter with the citizen's person id. It is in the URL so that two tabs cannot mix up applicants. */
     static final String APPLICANT = "for";
 
+    private static final String IDENTIFIED = ApplicationSubmitter.class.getName();
+
+    /** Records that the clerk has identified this citizen. The record ends with the session, or the next citizen. */
+    static void rememberIdentified(String personId) {
+        VaadinSession.getCurrent().setAttribute(IDENTIFIED, personId);
+    }
+
     /**
      * Reads whom the form is for. Counter staff who have not identified anyone are forwarded to do so.
      *
@@ -35,6 +43,8 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
         Optional<String> personId = event.getLocation().getQueryParameters().getSingleParameter(APPLICANT);
         if (personId.isPresent() || !user.hasRole(Actor.Role.APPLICANT)) {
             user.requireCounter();
+            personId =
+                    personId.filter(id -> id.equals(VaadinSession.getCurrent().getAttribute(IDENTIFIED)));
             if (personId.isEmpty()) {
                 event.forwardTo(CounterView.class, QueryParameters.of(CounterView.SERVICE, service));
             }

@@ -1,7 +1,6 @@
 package org.chancery.console.apply;
 
 import com.vaadin.flow.component.Component;
-import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
@@ -22,6 +21,7 @@ import org.chancery.console.form.TaskForm;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +38,9 @@ final class ApplicationWizard extends FormPanel {
     private static final String REVIEW = "review";
     private static final String SAVE = "save";
 
+    /** Sent by the Enter key in a field. It never sends the application, even if it arrives after the review is shown. */
+    private static final String NEXT = "next";
+
     /** What the wizard needs from its view. */
     interface Host {
 
@@ -49,7 +52,7 @@ final class ApplicationWizard extends FormPanel {
 
         void submit(Map<String, Object> values);
 
-        void saveDraft(Map<String, Object> values);
+        void saveDraft(Map<String, Object> values, int step);
     }
 
     private final transient ApplicationSteps steps;
@@ -63,6 +66,7 @@ final class ApplicationWizard extends FormPanel {
     private Set<Integer> skipped = Set.of();
     private int current = -1;
     private boolean reviewed;
+    private boolean warnedOfFiles;
 
     ApplicationWizard(
             ErrorMessages errors,
@@ -150,11 +154,9 @@ final class ApplicationWizard extends FormPanel {
     protected void handle(CaseForm.Submission submitted) {
         skipped = submitted.emptyRows();
         if (submitted.purpose().equals(SAVE) && !submitted.values().isEmpty()) {
-            UI page = UI.getCurrent();
-            form.showProblems(List.of());
-            host.saveDraft(submitted.values());
-            form.clearStoredInput(page);
-        } else if (submitted.purpose().equals(REVIEW) || isReview() && answers.getComponentCount() == 0) {
+            save(submitted);
+        } else if (submitted.purpose().equals(REVIEW)
+                || isReview() && (submitted.purpose().equals(NEXT) || answers.getComponentCount() == 0)) {
             review(submitted.values(), findProblems(submitted));
         } else if (!isReview()) {
             leaveStep(submitted);
@@ -162,6 +164,16 @@ final class ApplicationWizard extends FormPanel {
             send(submitted.values());
         } else {
             showProblems(submitted.problems());
+        }
+    }
+
+    private void save(CaseForm.Submission submitted) {
+        form.showProblems(List.of());
+        if (submitted.hasFiles() && !warnedOfFiles) {
+            warnedOfFiles = true;
+            showBanner(MessageBanner.note(getTranslation("apply.save.files"), getTranslation("apply.save.files.text")));
+        } else {
+            host.saveDraft(submitted.values(), current);
         }
     }
 
@@ -213,7 +225,8 @@ final class ApplicationWizard extends FormPanel {
         super.showProblems(ofStep(step, problems));
     }
 
-    private void review(Map<String, Object> values, List<CaseForm.Problem> problems) {
+    private void review(Map<String, Object> values, List<CaseForm.Problem> invalid) {
+        List<CaseForm.Problem> problems = invalid.isEmpty() ? queryAddresses(values, key -> true) : invalid;
         if (!problems.isEmpty()) {
             showProblems(problems);
             return;

@@ -63,6 +63,7 @@ public class CounterView extends AbstractConsoleView implements BeforeEnterObser
                 throw new EngineException.InvalidInput(SERVICE, "case.counter-no-service", Map.of());
             }
             String applicant = engine.accounts().identifyCitizen(CurrentUser.actor(), username.value(), name.value());
+            ApplicationSubmitter.rememberIdentified(applicant);
             UI.getCurrent()
                     .navigate(
                             ApplicationFormView.class,

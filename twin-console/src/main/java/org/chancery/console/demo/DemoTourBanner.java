@@ -79,7 +79,9 @@ class DemoTourBanner extends Section {
             setCookie(caseNumber, "");
         }
         refresh();
-        if (firstPage && link != null && Set.of("cases", "inbox").contains(url)) { // the user has just signed in
+        if (firstPage
+                && link != null
+                && Set.of("cases", "inbox").contains(event.getLocation().getPath())) { // the user has just signed in
             link.getElement().executeJs("setTimeout(() => this.click())");
         }
     }

@@ -2,6 +2,7 @@ package org.chancery.console.form;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -20,31 +21,41 @@ final class AddressChecker {
 
     private AddressChecker() {}
 
-    /** Returns the keys of the fields whose street or house number is not in the register. */
-    static List<String> findUnknown(JsonNode schema, Map<String, Object> values) {
+    /** @param district the start of its street's key */
+    record Address(String field, String register, String district, String text) {}
+
+    /** Returns the addresses whose street or house number is not in the register. */
+    static List<Address> findUnknown(JsonNode schema, Map<String, Object> values) {
         if (FormLookupConnector.beans(SuggestionProvider.class).findAny().isEmpty()) {
             return List.of(); // no feature offers registers to forms
         }
         return schema.findParents("key").stream()
                 .filter(field -> !field.at("/properties/streets").asString("").isEmpty())
-                .filter(field -> values.get(field.path("key").asString("")) instanceof String address
-                        && !address.isBlank()
-                        && !isKnown(field.path("properties"), address.strip(), values))
-                .map(field -> field.path("key").asString())
+                .flatMap(field -> read(field, values).stream())
+                .filter(address -> !isKnown(address))
                 .toList();
     }
 
-    private static boolean isKnown(JsonNode properties, String address, Map<String, Object> values) {
-        String district = properties.path("district").asString("");
+    private static Optional<Address> read(JsonNode field, Map<String, Object> values) {
+        String key = field.path("key").asString("");
+        String district = field.at("/properties/district").asString("");
+        return values.get(key) instanceof String text && !text.isBlank()
+                ? Optional.of(new Address(
+                        key,
+                        field.at("/properties/streets").asString(),
+                        district.isEmpty() ? "" : values.get(district) + "/",
+                        text.strip()))
+                : Optional.empty();
+    }
+
+    private static boolean isKnown(Address address) {
         return FORMATS.stream()
-                .map(format -> format.matcher(address))
+                .map(format -> format.matcher(address.text()))
                 .filter(Matcher::matches)
                 .anyMatch(parts -> {
-                    String key = (district.isEmpty() ? "" : values.get(district) + "/") + parts.group("street");
+                    String key = address.district() + parts.group("street");
                     int number = Integer.parseInt(parts.group("number"));
-                    return FormLookupConnector.suggest(
-                                    properties.path("streets").asString(), key)
-                            .stream()
+                    return FormLookupConnector.suggest(address.register(), key).stream()
                             .anyMatch(street -> street.key().equalsIgnoreCase(key)
                                     && number >= column(street, "firstNumber", 0)
                                     && number <= column(street, "lastNumber", Integer.MAX_VALUE));

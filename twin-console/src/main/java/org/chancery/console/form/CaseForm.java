@@ -98,7 +98,7 @@ public class CaseForm extends Component {
     }
 
     /** Clears the input stored in the browser after a successful submission. */
-    public void clearStoredInput(UI ui) {
+    void clearStoredInput(UI ui) {
         UnsentInputStorage.remove(ui, storageKey);
     }
 

@@ -35,7 +35,7 @@ public class FormPanel extends Div {
     private final JsonNode schema;
     private final Map<String, String> texts;
     private final transient Consumer<Map<String, Object>> onSubmit;
-    private final Set<Object> queriedAddresses = new HashSet<>();
+    private final transient Set<AddressChecker.Address> queriedAddresses = new HashSet<>();
     private transient FormFileUploader files;
     private transient CaseForm.Submission submission;
     private boolean idempotent;
@@ -131,7 +131,7 @@ public class FormPanel extends Div {
             feedback.removeAll();
             runAndReport(() -> {
                 next.accept(failures);
-                if (failures.isEmpty() || !isAttached()) {
+                if (failures.isEmpty()) {
                     form.clearStoredInput(page);
                 }
             });
@@ -157,12 +157,17 @@ public class FormPanel extends Div {
         }
     }
 
+    /** Forgets the input and the idempotency key that the browser would restore after a reload. */
+    public void clearStoredInput() {
+        form.clearStoredInput(UI.getCurrent());
+    }
+
     /** Reports each unknown address only once, because the register may be out of date. */
     protected final List<CaseForm.Problem> queryAddresses(Map<String, Object> values, Predicate<String> fields) {
-        return (files == null ? List.<String>of() : AddressChecker.findUnknown(schema, values))
+        return (files == null ? List.<AddressChecker.Address>of() : AddressChecker.findUnknown(schema, values))
                 .stream()
-                        .filter(fields)
-                        .filter(key -> queriedAddresses.add(values.get(key)))
+                        .filter(address -> fields.test(address.field()) && queriedAddresses.add(address))
+                        .map(AddressChecker.Address::field)
                         .map(key -> new CaseForm.Problem(key, label(key), getTranslation("form.unknown-address")))
                         .toList();
     }

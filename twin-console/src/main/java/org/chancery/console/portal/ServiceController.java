@@ -15,6 +15,7 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.text.Collator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,10 +86,20 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
                 others.add(listing);
             }
         }
-        groups.forEach((name, listings) -> page.add(section(name, links(listings))));
+        groups.entrySet().stream()
+                .sorted(Comparator.comparingInt(group -> -countRecentCases(group.getValue())))
+                .forEach(group -> page.add(section(group.getKey(), links(group.getValue()))));
         if (!others.isEmpty()) {
             page.add(section(page.t("portal.other"), links(others)));
         }
+    }
+
+    /** What most people come for is listed first. */
+    private int countRecentCases(List<Listing> listings) {
+        return listings.stream()
+                .flatMap(listing -> directory.performance(listing).stream())
+                .mapToInt(performance -> performance.durations().size())
+                .sum();
     }
 
     private static Element links(List<Listing> listings) {
@@ -155,6 +166,9 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
                                 "guide.median.value",
                                 PeriodFormatter.format(performance.median(), page),
                                 performance.durations().size()))));
+        for (String key : List.of("guide.where", "guide.hours", "guide.contact")) {
+            listing.text(key).ifPresent(text -> facts.add(Map.entry(page.t(key), text)));
+        }
         modules.orderedStream()
                 .forEach(module ->
                         facts.addAll(module.guideFacts(listing.service().key(), page)));

@@ -11,6 +11,7 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -58,7 +59,7 @@ record TrackingController(PortalRenderer portal, ServiceDirectory directory, Eng
             return Optional.empty();
         }
         try {
-            return Optional.of(engine.service(PublicCaseService.class).track(number, code));
+            return Optional.of(engine.service(PublicCaseService.class).track(number.toUpperCase(Locale.ROOT), code));
         } catch (EngineException.NotFound unknown) {
             return Optional.empty();
         }

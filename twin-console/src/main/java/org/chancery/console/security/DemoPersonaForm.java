@@ -40,14 +40,19 @@ public final class DemoPersonaForm extends Html {
         for (DemoAccounts.DemoUser user : users) {
             Element button =
                     form.appendElement("button").attr("name", "username").val(user.username());
-            button.appendElement("b")
-                    .text(view.getTranslation(
-                            user.role() == Actor.Role.CLERK ? "org." + user.organisation() : "role." + user.role()));
+            button.appendElement("b").text(view.getTranslation(titleKey(user)));
             button.appendElement("span")
                     .text((english ? user.en() : user.zh()) + " ")
                     .appendElement("code")
                     .text(user.username());
         }
         return new DemoPersonaForm(form);
+    }
+
+    private static String titleKey(DemoAccounts.DemoUser user) {
+        if (user.actor().worksAtCounter()) {
+            return "demo.counter";
+        }
+        return user.role() == Actor.Role.CLERK ? "org." + user.organisation() : "role." + user.role();
     }
 }

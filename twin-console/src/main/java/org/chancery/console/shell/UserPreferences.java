@@ -43,6 +43,9 @@ public final class UserPreferences implements VaadinServiceInitListener {
             VaadinRequest request = VaadinService.getCurrentRequest();
             UI ui = started.getUI();
             language(request).ifPresent(ui::setLocale);
+            ui.getPage()
+                    .executeJs(
+                            "document.documentElement.lang = $0", ui.getLocale().toLanguageTag());
             String scheme = cookie(request, SCHEME).orElse("system");
             ui.getPage().setColorScheme(toColorScheme(scheme));
         });

@@ -140,7 +140,14 @@ class ApplicationWizardIT {
         second.locator(".application-drafts a").click();
         assertThat(field(second, "companyName")).hasValue("乌鲁木齐沙枣软件有限公司");
         second.locator("#fill-example").click();
-        send(second);
+        second.locator(".answers section").first().waitFor();
+        second.locator("#save-draft").click();
+        for (Page device : List.of(second, first)) {
+            device.waitForURL("**/cases");
+            device.navigate("apply/form/est"); // opens where it was saved
+            device.locator(".answers section").first().waitFor();
+        }
+        assertThat(send(second)).isEqualTo(send(first));
 
         second.navigate("cases");
         second.locator(".rows").waitFor();
@@ -167,6 +174,43 @@ class ApplicationWizardIT {
         String id =
                 documents.documentSet(registrar, number).documents().getFirst().id();
         assertThat(documents.content(registrar, number, id).bytes()).isEqualTo(PDF);
+    }
+
+    @Test
+    void enterPressedTwiceStopsAtTheReview() {
+        Page page = openReview();
+        change(page, 0);
+        field(page, "registeredCapital").press("Enter");
+        page.locator(".answers section").first().evaluate("section => section.id = 'before'");
+
+        // the second press, which reaches the server after the first has shown the review
+        field(page, "registeredCapital").dispatchEvent("keydown", Map.of("key", "Enter"));
+
+        assertThat(page.locator("#before")).hasCount(0);
+        assertThat(page.locator(".answers section").first()).isVisible();
+    }
+
+    @Test
+    void reloadAsksForTheFileAgainAndDuringItsUploadLeadsToTheConfirmation() {
+        Page page = openReview();
+        chooseLease(page);
+        page.locator("#save-draft").click();
+        assertThat(page.locator(".wizard .notice-note")).containsText("Files are not saved");
+        page.reload();
+        assertThat(page.getByText("Choose your files again")).isVisible();
+
+        chooseLease(page);
+        page.route("**/VAADIN/dynamic/resource/**", unanswered -> {});
+        BrowserRetry.until(page, () -> proceed(page), page.locator(".wizard .notice-note"));
+        page.reload();
+        assertThat(page.locator(".confirmation")).isVisible();
+    }
+
+    private static void chooseLease(Page page) {
+        change(page, 2);
+        field(page, "premisesProof").setInputFiles(new FilePayload("lease.pdf", "application/pdf", PDF));
+        proceed(page);
+        assertThat(page.locator(".answers")).containsText("lease.pdf");
     }
 
     @Test

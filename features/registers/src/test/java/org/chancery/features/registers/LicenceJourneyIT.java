@@ -100,13 +100,14 @@ class LicenceJourneyIT {
     @ValueSource(strings = {"en", "zh-CN"})
     void tourLeadsToTheLicenceWithExampleData(String language) {
         Page page = console.openAnonymous(language, ColorScheme.LIGHT, 390, 844);
-        page.navigate("login");
+        page.navigate("cases"); // as the portal's link does
         page.locator("#start-tour button").click();
         page.locator("#fill-example").click();
         page.locator(".answers section").first().waitFor();
         screens.screenshot(page, "tour-1-" + language);
         page.locator(".wizard > .primary").click();
 
+        assertThat(page.locator(".confirmation h1")).isInViewport();
         page.locator(".tour [value=registrar]").click();
         page.locator("[data-key=claim]").click();
         page.locator("#fill-example").click();

@@ -17,6 +17,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,10 +84,11 @@ final class RegisterEntryWriter extends RegisterPageWriter {
                 current.map(entry -> version(entry, !past))
                         .orElseGet(() -> emptyState(t(newest.isEmpty() ? absent : "registers.not-yet"))));
         newest.stream()
-                .findFirst()
-                .filter(latest -> latest.version() > current.map(Entry::version).orElse(0))
-                .ifPresent(latest -> today.appendChild(
-                        paragraph(anchor(versionUrl(latest), t("registers.upcoming", latest.validFrom())))));
+                .filter(later -> later.version() > current.map(Entry::version).orElse(0))
+                .min(Comparator.comparing(Entry::validFrom))
+                .ifPresent(next -> today.appendChild(paragraph(anchor(
+                        versionUrl(next),
+                        t(next.closed() ? "registers.closed-from" : "registers.upcoming", next.validFrom())))));
         page.add(today.addClass("entry-current"));
         if (!newest.isEmpty()) {
             String before = page.parameter("before");

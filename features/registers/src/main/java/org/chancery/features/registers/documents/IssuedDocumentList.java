@@ -37,7 +37,8 @@ class IssuedDocumentList extends UnorderedList {
         Div about = new Div(Widgets.span("issued-title", title));
         about.add(details);
         about.add(PortalPaths.link(
-                DocumentCheckController.PATH + "/" + document.code(), getTranslation("issued." + document.validity())));
+                DocumentCheckController.PATH + "/" + document.code(),
+                getTranslation("issued.check.link", getTranslation("issued." + document.validity()))));
         add(new ListItem(about, Widgets.styled(download, "action", "primary")));
     }
 
