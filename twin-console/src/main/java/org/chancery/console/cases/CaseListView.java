@@ -22,6 +22,7 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
@@ -29,6 +30,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelService;
 import org.chancery.engine.ShardRegistry;
 
 /** Lists the cases that the user may see, newest first. The search text and page are in the URL. */
@@ -108,9 +110,10 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         }
         DataTable rows = DataTable.translated(
                 "cases.title", "case.number", "case.subject", "case.status", "case.started", "case.promised");
+        List<ModelService.Service> services = engine.models().services();
         Stream.concat(exact.stream(), found.stream().limit(PAGE_SIZE))
                 .distinct()
-                .forEach(summary -> addRow(rows, summary));
+                .forEach(summary -> addRow(rows, summary, services));
         list.add(rows, pager(found.size() > PAGE_SIZE));
     }
 
@@ -123,12 +126,23 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         return empty;
     }
 
-    private void addRow(DataTable rows, CaseService.Summary summary) {
+    /** A case without a title field is named after its process, which has a name in one language only. */
+    private String subject(CaseService.Summary summary, List<ModelService.Service> services) {
+        return services.stream()
+                .filter(service -> service.key().equals(summary.service()))
+                .map(ModelService.Service::titles)
+                .filter(titles -> summary.title().isEmpty() || titles.containsValue(summary.title()))
+                .map(titles -> ModelTextCache.localize(titles, getLocale()))
+                .findFirst()
+                .orElse(summary.title().isEmpty() ? "–" : summary.title());
+    }
+
+    private void addRow(DataTable rows, CaseService.Summary summary, List<ModelService.Service> services) {
         RouterLink number = new RouterLink(summary.number(), CaseView.class, summary.number());
         number.addClassName("case-number");
         rows.addRow(
                 number,
-                text(summary.title().isEmpty() ? "–" : summary.title()),
+                text(subject(summary, services)),
                 new CaseStatusTag(summary),
                 text(time.dateTime(summary.started(), getLocale())),
                 text(summary.promised()

@@ -94,12 +94,13 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
         }
     }
 
-    /** What most people come for is listed first. */
+    /** Returns the count of the most used service, so that what most people come for is listed first. */
     private int countRecentCases(List<Listing> listings) {
         return listings.stream()
                 .flatMap(listing -> directory.performance(listing).stream())
                 .mapToInt(performance -> performance.durations().size())
-                .sum();
+                .max()
+                .orElse(0);
     }
 
     private static Element links(List<Listing> listings) {

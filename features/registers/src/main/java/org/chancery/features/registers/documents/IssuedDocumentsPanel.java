@@ -1,5 +1,6 @@
 package org.chancery.features.registers.documents;
 
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
@@ -12,6 +13,7 @@ import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 class IssuedDocumentsPanel extends Section implements ConsoleModule.CasePanel {
 
     private final transient IssuedDocumentsConsoleModule module;
+    private final Paragraph alreadyIssued = new Paragraph(getTranslation("issued.already"));
     private transient List<IssuedDocument> shown = List.of();
 
     IssuedDocumentsPanel(IssuedDocumentsConsoleModule module) {
@@ -25,6 +27,7 @@ class IssuedDocumentsPanel extends Section implements ConsoleModule.CasePanel {
     public void show(CaseService.Summary summary, boolean current) {
         Actor user = CurrentUser.actor();
         List<IssuedDocument> documents = current ? module.documents().list(user, summary.number()) : List.of();
+        alreadyIssued.setVisible(summary.ended().isEmpty() && user.hasRole(Actor.Role.APPLICANT));
         if (documents.equals(shown)) {
             return;
         }
@@ -32,7 +35,7 @@ class IssuedDocumentsPanel extends Section implements ConsoleModule.CasePanel {
         IssuedDocumentList list = new IssuedDocumentList(module);
         documents.forEach(list::addDocument);
         removeAll();
-        add(list);
+        add(alreadyIssued, list);
         setVisible(!documents.isEmpty());
     }
 
