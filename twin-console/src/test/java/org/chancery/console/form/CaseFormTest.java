@@ -35,9 +35,9 @@ class CaseFormTest {
         form.onSubmit(received::add);
         // The payload that form-js submits after the last entry is removed.
         ObjectNode detail = JsonMapper.builder().build().createObjectNode();
-        detail.put("event.detail.data", "{}");
-        detail.put("event.detail.problems", "[]");
-        detail.put("event.detail.attempt", "first");
+        detail.put("event.detail", """
+                {"values": {}, "problems": [], "idempotencyKey": "first", "purpose": "", "emptyRows": [],
+                 "hasFiles": false}""");
         form.getElement()
                 .getNode()
                 .getFeature(ElementListenerMap.class)
