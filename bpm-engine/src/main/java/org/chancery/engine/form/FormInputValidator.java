@@ -258,6 +258,12 @@ public final class FormInputValidator {
         if (text.length() < min) {
             return reject(problems, new Problem(name, "field.too-short", Map.of("min", min)));
         }
+        Optional<Object> value = field.check().isPresent()
+                ? applyValidator(field.check().get(), name, text, problems)
+                : Optional.of(text);
+        if (value.isEmpty()) { // a check says more about what is wrong than a pattern does
+            return value;
+        }
         if (constraints.pattern().isPresent()
                 && !constraints.pattern().get().matcher(text).find()) {
             return reject(problems, problem(name, "field.pattern"));
@@ -267,9 +273,6 @@ public final class FormInputValidator {
             return reject(
                     problems, problem(name, constraints.format().equals("email") ? "field.email" : "field.phone"));
         }
-        Optional<Object> value = field.check().isPresent()
-                ? applyValidator(field.check().get(), name, text, problems)
-                : Optional.of(text);
         return field.lookup().isEmpty()
                 ? value
                 : value.map(key -> key.toString().strip())

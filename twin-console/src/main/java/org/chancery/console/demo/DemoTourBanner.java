@@ -102,7 +102,7 @@ class DemoTourBanner extends Section {
                 new Span(" " + getTranslation("tour." + stage))));
         link = null;
         if (!signedIn) {
-            add(DemoPersonaForm.button(step.user(), getTranslation("tour.as." + step.user())));
+            add(DemoPersonaForm.single(step.user(), getTranslation("tour.as." + step.user())));
         } else if (!arrived) {
             link = Widgets.styled(new Anchor(step.url(), getTranslation("tour.go")), "action", "primary");
             add(link);

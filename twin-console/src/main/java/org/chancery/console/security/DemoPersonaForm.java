@@ -23,7 +23,7 @@ public final class DemoPersonaForm extends Html {
     }
 
     /** Creates a form with one button, which signs in as this user. */
-    public static DemoPersonaForm button(String username, String text) {
+    public static DemoPersonaForm single(String username, String text) {
         Element form = new Element("form");
         form.appendElement("button")
                 .attr("class", "action primary")

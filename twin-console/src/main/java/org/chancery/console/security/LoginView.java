@@ -193,7 +193,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         section.addClassName("demo");
         Paragraph instructions = new Paragraph(t("login.demo.text") + " ");
         instructions.add(new Code(DemoAccounts.PASSWORD));
-        DemoPersonaForm tour = DemoPersonaForm.button("founder", t("tour.start"));
+        DemoPersonaForm tour = DemoPersonaForm.single("founder", t("tour.start"));
         tour.setId("start-tour");
         tour.getElement()
                 .executeJs(

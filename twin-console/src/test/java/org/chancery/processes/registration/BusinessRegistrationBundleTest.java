@@ -175,6 +175,7 @@ class BusinessRegistrationBundleTest {
                         "agentName",
                         "agentId",
                         "agentPhone",
+                        "premisesProof",
                         "naturalShareholders",
                         "shareholderName",
                         "shareholderId",
@@ -198,6 +199,7 @@ class BusinessRegistrationBundleTest {
         assertThat(subjects.remove("agent")).containsExactlyInAnyOrder("agentName", "agentId", "agentPhone");
         assertThat(subjects.remove("each")).containsExactly("naturalShareholders");
         assertThat(subjects.remove("notes")).hasSize(14).allMatch(field -> field.endsWith("Note"));
+        assertThat(subjects.remove("applicant")).containsExactly("premisesProof");
         assertThat(subjects).isEmpty();
     }
 
@@ -261,6 +263,7 @@ class BusinessRegistrationBundleTest {
                 assertThat(problems(form, name)).as(form).containsExactly("check.company-name.characters");
             }
             assertThat(problems(form, "（（）·）")).as(form).containsExactly("check.company-name.empty");
+            assertThat(problems(form, "Acme Ltd")).as(form).containsExactly("field.pattern");
             assertThat(problems(form, "乌鲁木齐AB（云杉） 有限公司")).as(form).isEmpty();
         }
     }
