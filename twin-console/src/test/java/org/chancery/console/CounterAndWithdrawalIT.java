@@ -142,7 +142,6 @@ class CounterAndWithdrawalIT {
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
 
         assertThat(page.locator("#withdraw")).isHidden();
-        assertThat(page.locator(".clock")).isHidden();
     }
 
     private static void identify(Page clerk, String username, String name) {

@@ -42,7 +42,7 @@ class KeyboardNavigationIT {
             keys = new KeyboardDriver(page);
             page.onFileChooser(chooser -> {}); // register early: a key press can outrun the subscription
             page.navigate("login");
-            logIn("registrar");
+            logIn("registrar", ".task-list");
             claimNextTask();
             saveAndRestoreDraft();
             attachDocument();
@@ -50,7 +50,8 @@ class KeyboardNavigationIT {
             claimAndReleaseTask();
             logOut();
 
-            logIn("supervisor");
+            logIn("supervisor", ".screen h1");
+            keys.enter(".navigation a[href=inbox]", ".task-list");
             reassignAll();
             appointSubstitute();
 
@@ -64,13 +65,14 @@ class KeyboardNavigationIT {
         }
     }
 
-    private void logIn(String name) {
+    private void logIn(String name, String startPage) {
         assertThat(page.locator("input[name=username]")).isFocused();
         page.keyboard().type(name);
         page.keyboard().press("Tab");
         page.keyboard().type(ConsoleFixture.PASSWORD);
         page.keyboard().press("Enter");
-        awaitPage(".task-list");
+        page.locator(".navigation").waitFor();
+        awaitPage(startPage);
     }
 
     private void awaitPage(String shown) {
