@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyboardNavigationIT {
 
     private static final String NOTE = "The lease is attached.";
+    private static final String INBOX_LINK = ".navigation a[href=inbox]";
     private static final String NOTE_FIELD = "textarea[id*=c-registrarNote]";
     private static final String GRANT = "input[type=radio][id*=c-registrarDecision] >> nth=0";
 
@@ -51,7 +52,7 @@ class KeyboardNavigationIT {
             logOut();
 
             logIn("supervisor", ".screen h1");
-            keys.enter(".navigation a[href=inbox]", ".task-list");
+            keys.moveFocusTo(INBOX_LINK, "Shift+Tab").enter(INBOX_LINK, ".task-list");
             reassignAll();
             appointSubstitute();
 

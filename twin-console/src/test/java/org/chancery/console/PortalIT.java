@@ -115,7 +115,14 @@ class PortalIT {
         Document guide = page("services/est");
 
         assertThat(guide.select(".facts dd").eachText())
-                .containsExactly("Free", "1 working day", "3 working days", "1 minute (median of 5 recent cases)");
+                .containsExactly(
+                        "Free",
+                        "1 working day",
+                        "3 working days",
+                        "1 minute (median of 5 recent cases)",
+                        "Online, or at the counter",
+                        "Online at any time",
+                        "Call 12345");
         assertThat(guide.select("section").text())
                 .contains(
                         "Anyone who is founding a company",

@@ -185,8 +185,8 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
         DraftEditorPage.open(page, ENGLISH);
 
         JsonNode form = JsonMapper.shared().readTree(files().texts().get(FORM));
-        ArrayNode company = (ArrayNode) form.at("/components/0/components");
-        JsonNode added = company.remove(company.size() - 1);
+        ArrayNode office = (ArrayNode) form.at("/components/2/components");
+        JsonNode added = office.remove(2); // after the district and the address
         assertThat(added.path("key").asString()).isEqualTo("website");
         assertThat(added.at("/properties/privacy").asString()).isEqualTo("public");
         assertThat(form.toString())
