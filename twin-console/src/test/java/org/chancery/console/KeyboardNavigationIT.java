@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyboardNavigationIT {
 
     private static final String NOTE = "The lease is attached.";
-    private static final String INBOX_LINK = ".navigation a[href=inbox]";
     private static final String NOTE_FIELD = "textarea[id*=c-registrarNote]";
     private static final String GRANT = "input[type=radio][id*=c-registrarDecision] >> nth=0";
 
@@ -52,7 +51,8 @@ class KeyboardNavigationIT {
             logOut();
 
             logIn("supervisor", ".screen h1");
-            keys.moveFocusTo(INBOX_LINK, "Shift+Tab").enter(INBOX_LINK, ".task-list");
+            page.keyboard().press("Alt+Shift+Digit1");
+            page.locator(".task-list").waitFor();
             reassignAll();
             appointSubstitute();
 

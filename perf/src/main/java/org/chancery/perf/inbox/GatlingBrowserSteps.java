@@ -97,8 +97,9 @@ final class GatlingBrowserSteps {
     /** Submits the form from the last response, unchanged. */
     static ChainBuilder submit(String name, BiConsumer<UidlResponse, Session> check) {
         String detail = """
-                "event.detail.data":"{}","event.detail.problems":"[]","event.detail.attempt":"%s"\
-                """;
+                "event.detail":"{'values':{},'problems':[],'idempotencyKey':'%s',\
+                'purpose':'','emptyRows':[],'hasFiles':false}"\
+                """.replace("'", "\\\"");
         return sendWithRetry(
                 name,
                 session -> event(

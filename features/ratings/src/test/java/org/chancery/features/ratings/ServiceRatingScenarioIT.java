@@ -80,7 +80,7 @@ class ServiceRatingScenarioIT {
         ScenarioEngineFixture.scenarios(RATING_SERVICE).forEach(file -> fixture.play(RATING_SERVICE, file));
         RatingService.Totals expected = new RatingService.Totals(
                 "est",
-                Map.of(Grade.DISSATISFIED, 3L, Grade.VERY_DISSATISFIED, 1L),
+                Map.of(Grade.VERY_SATISFIED, 1L, Grade.DISSATISFIED, 3L, Grade.VERY_DISSATISFIED, 1L),
                 Map.of(Exclusion.MALICIOUS, 1L),
                 3,
                 1);
