@@ -20,10 +20,10 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService;
+import org.chancery.features.accounts.console.AccountNameResolver;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.monitors.MonitorService;
 import org.chancery.features.monitors.MonitorService.Evidence;
-import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService;
 
 /** Words an alert with its pack's texts, for the current user. */
@@ -105,29 +105,14 @@ final class AlertFormatter {
     private String accountName(String account) {
         String[] parts = account.split(":", 2);
         String type = texts.getOrDefault("account." + parts[0], parts[0]);
-        return parts.length == 1 ? type : findEntryName(parts[0], parts[1]).orElse(type) + " · " + parts[1];
-    }
-
-    /** Returns the first text of the entry that describes an account, if the user may read it. */
-    private Optional<String> findEntryName(String type, String key) {
-        RegisterService registers = context.engine().service(RegisterService.class);
-        try {
-            return findBook()
-                    .map(book -> book.types().get(type))
-                    .flatMap(Book.AccountType::register)
-                    .flatMap(register -> registers
-                            .find(user, register, key, Optional.empty(), Optional.empty())
-                            .flatMap(entry -> RegisterField.of(
-                                            registers.get(user, register).declaration())
-                                    .stream()
-                                    .filter(field -> field.kind().equals("TEXT") && !field.personal())
-                                    .map(field ->
-                                            RegisterField.toText(entry.values().get(field.key())))
-                                    .filter(text -> !text.isEmpty() && !text.equals(key))
-                                    .findFirst()));
-        } catch (EngineException.NotFound | EngineException.NotPermitted closed) {
-            return Optional.empty();
+        if (parts.length == 1) {
+            return type;
         }
+        RegisterService registers = context.engine().service(RegisterService.class);
+        return findBook()
+                        .flatMap(book -> new AccountNameResolver(registers, user, book, ui.getLocale()).find(account))
+                        .orElse(type)
+                + " · " + parts[1];
     }
 
     /** Returns empty if the monitor watches a register, or the user may no longer read the book. */

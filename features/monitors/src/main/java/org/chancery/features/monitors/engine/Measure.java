@@ -28,6 +28,7 @@ sealed interface Measure {
      * A number about the subject's transfers, up to and including the evaluated one.
      *
      * @param days 0 for all time
+     * @param thisMonth whether it starts with the calendar month, in the office's time zone
      * @param with the account type on the other side; empty for any
      * @param same the attributes that they share with the evaluated transfer
      * @param tolerance the fraction by which the smaller of their amount and the evaluated one may fall short
@@ -38,6 +39,7 @@ sealed interface Measure {
             Aggregate aggregate,
             Side side,
             int days,
+            boolean thisMonth,
             String with,
             List<String> same,
             BigDecimal tolerance,

@@ -1,6 +1,10 @@
 package org.chancery.features.monitors.engine;
 
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,11 +30,13 @@ final class MeasureCalculator {
     private final Monitor monitor;
     private final MonitorData data;
     private final Candidate candidate;
+    private final ZoneId zone;
     private final Map<String, Object> values;
     private final Map<String, List<Transfer>> used = new HashMap<>();
     private final Map<List<Object>, List<Transfer>> windows = new HashMap<>();
 
-    MeasureCalculator(Monitor monitor, MonitorData data, Candidate candidate) {
+    MeasureCalculator(Monitor monitor, MonitorData data, Candidate candidate, ZoneId zone) {
+        this.zone = zone;
         this.monitor = monitor;
         this.data = data;
         this.candidate = candidate;
@@ -44,7 +50,8 @@ final class MeasureCalculator {
                 case Measure.Field field -> data.findField(field.register(), get(field.key()), field.field());
                 case Measure.Distance distance -> distance(distance);
                 case Measure.Balance balance ->
-                    sum(complete(name, window(Side.TO, 0))).subtract(sum(complete(name, window(Side.FROM, 0))));
+                    sum(complete(name, window(Side.TO, Instant.EPOCH)))
+                            .subtract(sum(complete(name, window(Side.FROM, Instant.EPOCH))));
                 case Measure.Window window -> aggregate(name, window);
             };
             values.put(name, value);
@@ -90,7 +97,7 @@ final class MeasureCalculator {
     }
 
     private Object aggregate(String name, Measure.Window measure) {
-        List<Transfer> window = window(measure.side(), measure.days());
+        List<Transfer> window = window(measure.side(), startOf(measure));
         List<Transfer> matching =
                 window.stream().filter(transfer -> matches(measure, transfer)).toList();
         boolean newestOnly =
@@ -115,16 +122,21 @@ final class MeasureCalculator {
         };
     }
 
-    private List<Transfer> window(Side side, int days) {
+    private Instant startOf(Measure.Window measure) {
+        if (measure.thisMonth()) {
+            return LocalDate.ofInstant(candidate.at(), zone)
+                    .withDayOfMonth(1)
+                    .atStartOfDay(zone)
+                    .toInstant();
+        }
+        return measure.days() == 0 ? Instant.EPOCH : candidate.at().minus(Duration.ofDays(measure.days()));
+    }
+
+    private List<Transfer> window(Side side, Instant start) {
         return windows.computeIfAbsent(
-                List.of(side, days),
+                List.of(side, start),
                 key -> data.findTransfers(
-                        side,
-                        candidate.subject(),
-                        candidate.at(),
-                        days,
-                        candidate.horizon(),
-                        MonitorData.MAX_WINDOW + 1));
+                        side, candidate.subject(), start, candidate.horizon(), MonitorData.MAX_WINDOW + 1));
     }
 
     private static List<Transfer> complete(String name, List<Transfer> window) {

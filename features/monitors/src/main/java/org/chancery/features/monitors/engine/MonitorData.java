@@ -67,13 +67,13 @@ final class MonitorData {
 
     /** Follows the money backwards, breadth first. */
     private List<Candidate> findChains(Monitor.Chains watch, Transfer last) {
+        Instant start = last.at().minus(Duration.ofDays(watch.days()));
         List<Candidate> found = new ArrayList<>();
         List<List<Transfer>> partial = new ArrayList<>(List.of(List.of(last)));
         for (int i = 0; i < partial.size(); i++) {
             List<Transfer> tail = partial.get(i);
             Transfer next = tail.getFirst();
-            for (Transfer earlier :
-                    findTransfers(Side.TO, next.from(), last.at(), watch.days(), next.position(), MAX_INFLOWS)) {
+            for (Transfer earlier : findTransfers(Side.TO, next.from(), start, next.position(), MAX_INFLOWS)) {
                 if (earlier.kind() == Kind.REVERSAL || !areSimilar(earlier, next, watch.tolerance())) {
                     continue;
                 }
@@ -91,14 +91,9 @@ final class MonitorData {
         return found.stream().limit(MAX_CHAINS).toList();
     }
 
-    /**
-     * Returns an account's transfers before a position, newest first.
-     *
-     * @param days the length of the window that ends at this time; 0 for all time
-     */
-    List<Transfer> findTransfers(Side side, String account, Instant end, int days, String before, int limit) {
-        Instant start = end.minus(Duration.ofDays(days));
-        String after = days == 0 || start.isBefore(Instant.EPOCH) ? "" : TransferRepository.position(start);
+    /** Returns an account's transfers from a time up to a position, newest first. */
+    List<Transfer> findTransfers(Side side, String account, Instant start, String before, int limit) {
+        String after = start.isAfter(Instant.EPOCH) ? TransferRepository.position(start) : "";
         return new TransferRepository(connection, book()).findByAccount(side, account, after, before, limit);
     }
 

@@ -117,7 +117,8 @@ final class MonitorEvaluator {
 
     /** A failure becomes an alert, so that it neither goes unnoticed nor holds up later transfers. */
     private List<Match> match(Candidate candidate) {
-        MeasureCalculator measures = new MeasureCalculator(monitor, data, candidate);
+        MeasureCalculator measures =
+                new MeasureCalculator(monitor, data, candidate, context.config().zone());
         try {
             return monitor
                     .decision()

@@ -8,10 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.json.DeclarationNode;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.features.accounts.engine.TransferRepository.Side;
@@ -21,7 +20,6 @@ import org.chancery.features.monitors.engine.Monitor.Watch;
 /** Parses a {@code .monitor} file. An unknown rule is an error, so that a typing mistake cannot hide an alert. */
 final class MonitorParser {
 
-    private static final int MAX_LENGTH = 20_000;
     private static final int MAX_MEASURES = 30;
     private static final int MAX_DAYS = 3_660;
     private static final int MAX_LIST = 5;
@@ -35,26 +33,23 @@ final class MonitorParser {
      * @throws NotPermitted with the code of the first error
      */
     static Monitor parse(ModelFiles pack, String file, String process) {
-        JsonNode root = read(pack.texts().get(file));
-        String name = text(root, "id", TemplateProperties.CODE);
-        require(file.equals(name + Monitor.SUFFIX), "id");
-        JsonNode rules = known(root, "monitor", "audience watch measures decision service");
-        Watch watch = parseWatch(rules);
+        DeclarationNode root = DeclarationNode.parse(pack.texts().get(file), "monitor", "monitor.rule");
+        String name = root.text("id", TemplateProperties.CODE);
+        root.require(file.equals(name + Monitor.SUFFIX), "id");
+        DeclarationNode rules = root.object("monitor").allowOnly("audience watch measures decision service");
+        Watch watch = parseWatch(rules.object("watch"));
         Map<String, Measure> measures = new LinkedHashMap<>();
-        require(
-                !rules.has("measures")
-                        || rules.get("measures").isObject()
-                                && rules.get("measures").size() <= MAX_MEASURES,
-                "measures");
-        rules.path("measures").fieldNames().forEachRemaining(key -> {
-            require(
+        for (DeclarationNode measure : rules.objects("measures")) {
+            String key = measure.name();
+            rules.require(
                     key.matches("[a-z][A-Za-z0-9]{0,39}")
                             && !watch.inputs().containsKey(key)
                             && !MonitorCaseStarter.BUILT_IN.contains(key),
                     key);
-            measures.put(key, parseMeasure(rules.get("measures"), key, watch));
-        });
-        String service = optional(rules, "service", NAME);
+            measures.put(key, parseMeasure(measure, watch));
+        }
+        rules.require(measures.size() <= MAX_MEASURES, "measures");
+        String service = rules.optionalText("service", NAME).orElse("");
         Set<String> caseFields = service.isEmpty()
                 ? Set.of()
                 : ProcessMetadata.of(pack, service)
@@ -65,149 +60,95 @@ final class MonitorParser {
         return new Monitor(
                 name,
                 process,
-                new Audience(text(rules, "audience", TemplateProperties.CODE)),
+                new Audience(rules.text("audience", TemplateProperties.CODE)),
                 watch,
                 measures,
-                MonitorDecision.find(pack, text(rules, "decision", NAME)),
+                MonitorDecision.find(pack, rules.text("decision", NAME)),
                 service,
                 caseFields);
     }
 
-    private static JsonNode read(String file) {
-        try {
-            require(file.length() <= MAX_LENGTH, "monitor");
-            return JsonCodec.parse(file);
-        } catch (EngineException.Failed notJson) {
-            throw invalid("monitor");
-        }
-    }
-
-    private static Watch parseWatch(JsonNode rules) {
-        JsonNode watch = rules.path("watch");
+    private static Watch parseWatch(DeclarationNode watch) {
         if (watch.has("register")) {
-            return new Monitor.Entries(text(known(rules, "watch", "register"), "register", NAME));
+            return new Monitor.Entries(watch.allowOnly("register").text("register", NAME));
         }
-        String book = text(watch, "book", NAME);
+        String book = watch.text("book", NAME);
         if (watch.has("daily")) {
-            return new Monitor.Daily(book, text(known(rules, "watch", "book daily"), "daily", NAME));
+            return new Monitor.Daily(book, watch.allowOnly("book daily").text("daily", NAME));
         }
         if (watch.has("hops")) {
-            known(rules, "watch", "book from to hops days tolerance");
+            watch.allowOnly("book from to hops days tolerance");
             return new Monitor.Chains(
                     book,
-                    text(watch, "from", NAME),
-                    text(watch, "to", NAME),
-                    number(watch, "hops", 2, Monitor.MAX_HOPS),
-                    number(watch, "days", 1, MAX_DAYS),
+                    watch.text("from", NAME),
+                    watch.text("to", NAME),
+                    watch.number("hops", 2, Monitor.MAX_HOPS),
+                    watch.number("days", 1, MAX_DAYS),
                     tolerance(watch));
         }
-        require(known(rules, "watch", "book from to").size() > 1, "watch");
-        return new Monitor.Transfers(book, optional(watch, "from", NAME), optional(watch, "to", NAME));
+        watch.allowOnly("book from to").require(watch.has("from") || watch.has("to"), "watch");
+        return new Monitor.Transfers(
+                book,
+                watch.optionalText("from", NAME).orElse(""),
+                watch.optionalText("to", NAME).orElse(""));
     }
 
-    private static Measure parseMeasure(JsonNode measures, String name, Watch watch) {
-        JsonNode rules = measures.get(name);
-        String type = text(rules, "type", "field|distance|balance|sum|count|max|distinct|last|daysSince");
-        require(type.matches("field|distance") || !watch.book().isEmpty(), name);
+    private static Measure parseMeasure(DeclarationNode rules, Watch watch) {
+        String type = rules.text("type", "field|distance|balance|sum|count|max|distinct|last|daysSince");
+        rules.require(type.matches("field|distance") || !watch.book().isEmpty(), rules.name());
         return switch (type) {
             case "field" -> {
-                known(measures, name, "type register field key");
+                rules.allowOnly("type register field key");
                 yield new Measure.Field(
-                        text(rules, "register", NAME), text(rules, "field", NAME), text(rules, "key", NAME));
+                        rules.text("register", NAME), rules.text("field", NAME), rules.text("key", NAME));
             }
             case "distance" -> {
-                require(
-                        !known(measures, name, "type register fields from to hops")
-                                .path("fields")
-                                .isEmpty(),
-                        "fields");
+                List<String> fields =
+                        rules.allowOnly("type register fields from to hops").texts("fields", NAME);
+                rules.require(!fields.isEmpty() && fields.size() <= MAX_LIST, "fields");
                 yield new Measure.Distance(
-                        text(rules, "register", NAME),
-                        texts(rules, "fields", NAME),
-                        text(rules, "from", NAME),
-                        text(rules, "to", NAME),
-                        number(rules, "hops", 1, Monitor.MAX_HOPS));
+                        rules.text("register", NAME),
+                        fields,
+                        rules.text("from", NAME),
+                        rules.text("to", NAME),
+                        rules.number("hops", 1, Monitor.MAX_HOPS));
             }
             case "balance" -> {
-                known(measures, name, "type");
+                rules.allowOnly("type");
                 yield new Measure.Balance();
             }
-            default -> {
-                boolean distinct = type.equals("distinct");
-                known(
-                        measures,
-                        name,
-                        "type side days with below" + (distinct ? " of" : "")
-                                + (watch instanceof Monitor.Daily ? "" : " same tolerance"));
-                yield new Measure.Window(
-                        Measure.Aggregate.valueOf(type.replace("S", "_S").toUpperCase(Locale.ROOT)),
-                        text(rules, "side", "in|out").equals("in") ? Side.TO : Side.FROM,
-                        rules.has("days") ? number(rules, "days", 1, MAX_DAYS) : 0,
-                        optional(rules, "with", NAME),
-                        texts(rules, "same", ATTRIBUTE),
-                        tolerance(rules),
-                        below(rules),
-                        distinct ? text(rules, "of", ATTRIBUTE) : "");
-            }
+            default -> parseWindow(rules, type, watch);
         };
     }
 
-    /** Returns an object that has only the members in this space-separated list. */
-    private static JsonNode known(JsonNode parent, String name, String members) {
-        JsonNode rules = parent.path(name);
-        require(rules.isObject(), name);
-        rules.fieldNames()
-                .forEachRemaining(rule -> require(List.of(members.split(" ")).contains(rule), rule));
-        return rules;
+    private static Measure parseWindow(DeclarationNode rules, String type, Watch watch) {
+        boolean distinct = type.equals("distinct");
+        rules.allowOnly("type side with below" + (rules.has("days") ? " days" : " thisMonth") + (distinct ? " of" : "")
+                + (watch instanceof Monitor.Daily ? "" : " same tolerance"));
+        return new Measure.Window(
+                Measure.Aggregate.valueOf(type.replace("S", "_S").toUpperCase(Locale.ROOT)),
+                rules.text("side", "in|out").equals("in") ? Side.TO : Side.FROM,
+                rules.has("days") ? rules.number("days", 1, MAX_DAYS) : 0,
+                rules.flag("thisMonth"),
+                rules.optionalText("with", NAME).orElse(""),
+                rules.texts("same", ATTRIBUTE).stream().distinct().toList(),
+                tolerance(rules),
+                below(rules),
+                distinct ? rules.text("of", ATTRIBUTE) : "");
     }
 
-    private static String text(JsonNode rules, String name, String pattern) {
-        require(rules.path(name).isTextual() && rules.get(name).asText().matches(pattern), name);
-        return rules.get(name).asText();
-    }
-
-    private static String optional(JsonNode rules, String name, String pattern) {
-        return rules.has(name) ? text(rules, name, pattern) : "";
-    }
-
-    private static List<String> texts(JsonNode rules, String name, String pattern) {
-        JsonNode list = rules.path(name);
-        require(
-                (list.isMissingNode() || list.isArray() && list.size() <= MAX_LIST)
-                        && list.valueStream()
-                                .allMatch(item ->
-                                        item.isTextual() && item.asText().matches(pattern)),
-                name);
-        return list.valueStream().map(JsonNode::asText).toList();
-    }
-
-    private static int number(JsonNode rules, String name, int min, int max) {
-        JsonNode value = rules.path(name);
-        require(value.isInt() && value.asInt() >= min && value.asInt() <= max, name);
-        return value.asInt();
-    }
-
-    private static BigDecimal tolerance(JsonNode rules) {
-        JsonNode value = rules.path("tolerance");
-        require(
+    private static BigDecimal tolerance(DeclarationNode rules) {
+        JsonNode value = rules.json().path("tolerance");
+        rules.require(
                 value.isMissingNode() || value.isNumber() && value.asDouble() >= 0 && value.asDouble() <= 1,
                 "tolerance");
         return BigDecimal.valueOf(value.asDouble(1));
     }
 
-    private static Optional<BigDecimal> below(JsonNode rules) {
-        JsonNode value = rules.path("below");
-        require(value.isMissingNode() || Double.isFinite(value.doubleValue()) && value.doubleValue() > 0, "below");
-        return Optional.ofNullable(rules.get("below")).map(JsonNode::decimalValue);
-    }
-
-    private static void require(boolean valid, String rule) {
-        if (!valid) {
-            throw invalid(rule);
-        }
-    }
-
-    private static NotPermitted invalid(String rule) {
-        return new NotPermitted("monitor.rule", Map.of("name", rule));
+    private static Optional<BigDecimal> below(DeclarationNode rules) {
+        Optional<JsonNode> value = Optional.ofNullable(rules.json().get("below"));
+        value.ifPresent(
+                limit -> rules.require(Double.isFinite(limit.doubleValue()) && limit.doubleValue() > 0, "below"));
+        return value.map(JsonNode::decimalValue);
     }
 }
