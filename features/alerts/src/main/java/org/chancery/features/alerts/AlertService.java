@@ -123,7 +123,7 @@ public interface AlertService {
      *
      * @param reason optional for the twin
      * @return the record id; the case number is available from the alert
-     * @throws EngineException.AlreadyDone if the alert has a case; for the twin, until {@link Alert#nextCase}
+     * @throws EngineException.AlreadyDone if the alert has an open case; for the twin, until {@link Alert#nextCase}
      */
     @Permission(
             value = OBJECT,

@@ -24,7 +24,7 @@ public interface AlertWriter {
          */
         Optional<String> report(Audience audience, Breach breach);
 
-        /** Opens or joins a case, unless the alert has one or is silenced or cleared. */
+        /** Opens or joins a case, unless the alert has an open one or is cleared. */
         void openCase(String alert);
     }
 }

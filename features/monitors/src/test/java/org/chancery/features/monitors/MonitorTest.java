@@ -232,6 +232,35 @@ class MonitorTest {
     }
 
     @Test
+    void alertWithEvidenceNewerThanItsCaseOutlivesTheCaseAndCanOpenAnother() {
+        post(pay("N", 1, 0, 200_000));
+        String seen = alertsOf("project:N", "no-contract").getFirst().alert().id();
+        String unseen =
+                alertsOf("project:N", "wrong-purpose").getFirst().alert().id();
+        alerts().openCase(REGULATOR, seen, REASON);
+        alerts().openCase(REGULATOR, unseen, REASON);
+        String number = alerts().get(REGULATOR, seen).caseNumber().orElseThrow();
+        post(pay("N", 2, 1, 20_000)); // too small to need a contract
+
+        engine.tasks()
+                .complete(
+                        REGULATOR,
+                        engine.tasks().inbox(REGULATOR, number).getFirst().id(),
+                        Map.of("firstStep", "investigate"));
+        engine.tasks()
+                .complete(
+                        REGULATOR,
+                        engine.tasks().inbox(REGULATOR, number).getFirst().id(),
+                        Map.of("findings", "Delivered", "conclusion", "lawful"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> alerts().get(REGULATOR, seen).state() == State.CLEARED);
+
+        assertThat(alerts().get(REGULATOR, unseen).state()).isEqualTo(State.RAISED);
+        alerts().openCase(REGULATOR, unseen, REASON);
+        assertThat(alerts().get(REGULATOR, unseen).caseNumber()).get().isNotEqualTo(number);
+    }
+
+    @Test
     void dismissedIdleAccountStaysQuietWhenThePassIsRepeated() {
         Optional<Instant> longAgo = Optional.of(START.minus(Duration.ofDays(60)));
         BigDecimal grant = BigDecimal.valueOf(500_000);

@@ -48,7 +48,8 @@ record AlertBatch(ModuleContext context, Connection connection, Instant now) imp
     @Override
     public void openCase(String alert) {
         AlertHistory history = new AlertRepository(connection).get(alert);
-        if (!history.isCleared() && history.caseNumber().isEmpty()) {
+        if (!history.isCleared()
+                && (history.caseNumber().isEmpty() || history.nextCase().isPresent())) {
             recorder(alert).linkCase(context, history, "");
         }
     }

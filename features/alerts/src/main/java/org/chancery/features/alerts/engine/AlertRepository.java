@@ -74,12 +74,17 @@ public record AlertRepository(Connection connection) {
                 service);
     }
 
-    /** Returns some of the departments' active alerts whose case has ended. */
+    /**
+     * Returns some of the departments' active alerts whose case has ended. It omits those with evidence that is newer
+     * than the case, or than a clerk's decision to join it, because the case may have been decided without it.
+     */
     List<String> findSettled() {
         return Jdbc.strings(
                 connection,
                 "select distinct a.ID_" + CASES
-                        + "a.STATE_ in ('RAISED', 'ACKNOWLEDGED') and a.AUDIENCE_ <> '' and c.ENDED_AT_ is not null limit ?",
+                        + "a.STATE_ in ('RAISED', 'ACKNOWLEDGED') and a.AUDIENCE_ <> '' and c.ENDED_AT_ is not null"
+                        + " and not exists (select 1 from CH_ALERT_STEP e where e.ALERT_ = a.ID_ and e.TYPE_ in ('RAISED', 'JOINED')"
+                        + " and e.AT_ > case when s.BY_ = '' then c.STARTED_AT_ else s.AT_ end) limit ?",
                 AlertService.PAGE_SIZE);
     }
 

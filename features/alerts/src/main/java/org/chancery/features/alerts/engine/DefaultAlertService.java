@@ -299,7 +299,6 @@ final class DefaultAlertService implements AlertService {
         String validReason = automatic ? "" : PublicReasonValidator.validateFormat(reason);
         return update(operator, id, (recorder, history) -> {
             boolean canReopen = history.nextCase()
-                    .filter(from -> history.audience().equals(Audience.CITY))
                     .filter(from -> !automatic || !recorder.now().isBefore(from))
                     .isPresent();
             history.caseNumber().filter(number -> !canReopen).ifPresent(number -> {
