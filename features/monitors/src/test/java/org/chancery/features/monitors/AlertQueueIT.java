@@ -7,10 +7,13 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.SelectOption;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.account.AccountStore;
@@ -34,6 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class AlertQueueIT {
+
+    /** A budget line that one test overspends. */
+    private static final String OVERSPENT = "line:2070104";
 
     private static ConsoleFixture console;
     private static Engine engine;
@@ -66,8 +72,12 @@ class AlertQueueIT {
     @Test
     void demoDataRaisesOnlyItsIntendedAlerts() {
         assertThat(summaries())
+                .filteredOn(found -> !found.subject().equals(OVERSPENT))
                 .extracting(found -> found.alert().rule() + " " + found.subject())
                 .containsExactlyInAnyOrder(
+                        "over-budget line:2120501-01",
+                        "over-budget line:2140106",
+                        "over-budget line:2140106", // another payee
                         "round-trip project:CY-2025-0101",
                         "wrong-purpose project:CY-2025-0102",
                         "no-contract project:CY-2025-0102",
@@ -120,6 +130,55 @@ class AlertQueueIT {
         assertThat(page.locator("#alert-dismiss")).hasCount(0);
         page.navigate("alerts?state=CLEARED");
         assertThat(page.locator("tbody tr")).containsText("拆分支付");
+    }
+
+    @Test
+    void auditOfficeSeesTheLineVoucherAndApproverOfAPaymentThatOverspends() {
+        String payment = engine.cases()
+                .start(
+                        actor("founder"),
+                        "budget-payment",
+                        Map.of(
+                                "lineCode",
+                                "2070104",
+                                "payeeCode",
+                                "91650102MA0EX00083",
+                                "amount",
+                                new BigDecimal("2000000"),
+                                "purpose",
+                                "生活垃圾清运费",
+                                "voucher",
+                                "PZ-77"),
+                        UUID.randomUUID().toString());
+        engine.tasks().complete(actor("finance"), findTask("finance", payment), Map.of("examination", "accept"));
+        engine.tasks()
+                .complete(
+                        actor("finance2"),
+                        findTask("finance2", payment),
+                        Map.of("approval", "approve", "approver", "director"));
+
+        String audit = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> summaries().stream()
+                                .filter(found -> found.subject().equals(OVERSPENT))
+                                .flatMap(found -> found.alert().caseNumber().stream())
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+        Page page = console.openAs("audit", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("inbox?task=" + findTask("audit", audit));
+        for (String evidence : List.of("Line overspent", "图书馆", "PZ-77", "Director", "3800000")) {
+            assertThat(page.locator(".screen").first()).containsText(evidence);
+        }
+        screens.screenshot(page, "audit-task");
+        page.navigate("alerts");
+        page.locator("tbody tr:has-text('Public libraries') a").first().click();
+        assertThat(page.locator(".alert-transfers")).containsText("Old Ferry Sanitation Ltd");
+        screens.check(page, "budget-alert", "en");
+    }
+
+    private static String findTask(String user, String caseNumber) {
+        return engine.tasks().inbox(actor(user), caseNumber).getFirst().id();
     }
 
     @Test

@@ -16,12 +16,11 @@ import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the shipped pack, and checks faulty copies of it. */
-class IndustrialFundPackTest {
+/** Runs the shipped packs that have monitors, and checks faulty copies of one. */
+class MonitorPacksTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
     private static final LegalClock LEGAL = LegalClock.china();
@@ -31,10 +30,12 @@ class IndustrialFundPackTest {
     private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
             CLOCK, ShippedPacks.bundlesFor("monitors", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
 
-    @Test
-    void scenariosPassWithAWitnessAndReachEveryStepAndRule() {
-        assertThat(WORKBENCH.check(PACK).errors()).isEmpty();
-        ScenarioService.Report report = WORKBENCH.test(PACK, Locale.ENGLISH, result -> {});
+    @ParameterizedTest
+    @CsvSource({"industrial-fund, payment-otherwise round-trip-otherwise idle-otherwise", "budget-transparency, ''"})
+    void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name, String quietRows) {
+        ModelFiles pack = ShippedPacks.files(name);
+        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
+        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
 
         assertThat(report.results())
                 .isNotEmpty()
@@ -44,7 +45,7 @@ class IndustrialFundPackTest {
                 .filteredOn(part -> !report.reached().parts().contains(part))
                 .as("only the rows that raise no alert leave no trace")
                 .extracting(part -> part.id())
-                .containsExactlyInAnyOrder("payment-otherwise", "round-trip-otherwise", "idle-otherwise");
+                .containsExactlyInAnyOrder(quietRows.isEmpty() ? new String[0] : quietRows.split(" "));
     }
 
     @ParameterizedTest

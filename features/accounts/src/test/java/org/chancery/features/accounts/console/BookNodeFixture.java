@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.PackManifest;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Posting;
 import org.chancery.features.accounts.CashPack;
@@ -22,6 +25,9 @@ import org.chancery.features.accounts.PaymentService.Payment;
 import org.chancery.features.accounts.SimulatedBankService;
 import org.chancery.features.accounts.bank.BankParty;
 import org.chancery.features.accounts.bank.SimulatedBank;
+import org.chancery.processes.ServiceBundleProvider;
+import org.chancery.processes.ShippedPacks;
+import org.springframework.context.annotation.Bean;
 
 /** A demo node that also runs the {@link CashPack}, whose book is closed and has a bank account. */
 final class BookNodeFixture implements AutoCloseable {
@@ -47,11 +53,24 @@ final class BookNodeFixture implements AutoCloseable {
             account.escrow=监管账户
             """;
 
+    /** Deploys the shipped budget without its monitor, because that module depends on this one. */
+    static class BudgetPack {
+
+        @Bean
+        ServiceBundleProvider budgetService() {
+            Map<String, String> files =
+                    new HashMap<>(ShippedPacks.files("budget-transparency").texts());
+            files.remove("budget-audit.monitor");
+            files.computeIfPresent(PackManifest.FILE, (name, manifest) -> manifest.replace("\"monitors\", ", ""));
+            return clock -> List.of(ShippedPacks.bundle(ModelFiles.of(files), clock));
+        }
+    }
+
     final ConsoleFixture console;
     final Engine engine;
 
     BookNodeFixture(Path data) {
-        console = new ConsoleFixture(data);
+        console = ConsoleFixture.with(BudgetPack.class, data);
         engine = console.bean(Engine.class);
         ConsoleFixture.awaitWritable(engine);
         Map<String, String> texts = Map.of(

@@ -252,19 +252,6 @@ class BookScreensIT {
                         node.actor("founder").personId(),
                         node.actor("finance2").personId());
 
-        String task = await()
-                .atMost(PATIENCE)
-                .until(() -> node.engine.cases().list(node.actor("audit"), "", 0, 1), cases -> !cases.isEmpty())
-                .stream()
-                .flatMap(audit -> node.engine.tasks().inbox(node.actor("audit"), audit.number()).stream())
-                .findFirst()
-                .orElseThrow()
-                .id();
-        Page auditor = open("audit", "inbox?task=" + task);
-        for (String evidence : List.of("环境卫生", "PZ-77", "Director", "100.4")) {
-            assertThat(auditor.locator(".screen").first()).containsText(evidence);
-        }
-        screens.screenshot(auditor, "audit-task");
         Page clerk = open("finance", "books/budget/transfers/" + transfer);
         assertThat(clerk.locator(".facts a[href='case/" + number + "']")).isVisible();
     }

@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
@@ -146,8 +147,8 @@ public class AlertView extends AbstractConsoleView implements BeforeEnterObserve
                 formatter.accountLink(transfer.from()),
                 formatter.accountLink(transfer.to()),
                 text(amounts.format(transfer.amount())),
-                text(formatter.value("purpose", transfer.purpose())
-                        + (transfer.reference().isEmpty() ? "" : " · " + transfer.reference()))));
+                AlertFormatter.asEntered(new Span(formatter.value("purpose", transfer.purpose())
+                        + (transfer.reference().isEmpty() ? "" : " · " + transfer.reference())))));
         table.addClassName("alert-transfers");
         if (!transfers.isEmpty()) {
             details.add(new H2(t("monitors.transfers")), table);
@@ -158,7 +159,7 @@ public class AlertView extends AbstractConsoleView implements BeforeEnterObserve
         KeyValueList values = new KeyValueList();
         evidence.values().forEach((name, value) -> {
             if (!SHOWN_ABOVE.contains(name)) {
-                values.addItem(formatter.label(name), formatter.value(name, value));
+                values.addItem(formatter.label(name), AlertFormatter.asEntered(new Span(formatter.value(name, value))));
             }
         });
         return new Div(
@@ -183,7 +184,7 @@ public class AlertView extends AbstractConsoleView implements BeforeEnterObserve
         }
         buttons.add(actionButton(
                 "assign", () -> ask("assign", "person", colleagues(), person -> alerts.assign(user, id, person, ""))));
-        if (alert.caseNumber().isEmpty()
+        if ((alert.caseNumber().isEmpty() || alert.nextCase().isPresent())
                 && !formatter.evidence().getLast().service().isEmpty()) {
             buttons.add(actionButton(
                     "open", () -> ask("open", "ground", reasonField(), reason -> alerts.openCase(user, id, reason))));
