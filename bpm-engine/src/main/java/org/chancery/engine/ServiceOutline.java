@@ -21,9 +21,15 @@ public record ServiceOutline(
      * @param party the party that does the task
      * @param inputs the keys of its editable fields
      * @param decisions those inputs that are choices, and either results or required by another choice
+     * @param optional whether the case offers it, but does not wait for it
      */
     public record Task(
-            String element, List<String> groups, Optional<String> party, List<String> inputs, List<String> decisions) {}
+            String element,
+            List<String> groups,
+            Optional<String> party,
+            List<String> inputs,
+            List<String> decisions,
+            boolean optional) {}
 
     /** @param result whether everyone who works on the case sees it */
     public record Field(Source source, boolean result, boolean number) {}

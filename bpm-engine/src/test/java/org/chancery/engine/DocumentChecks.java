@@ -155,7 +155,7 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
     void modelSaysWhichTasksOpenTheApplicantsDocuments() {
         assertThatThrownBy(() -> deploy(withOpensDocuments(DocumentFixture.SERVICE, "tax", "yes")))
                 .isInstanceOf(EngineException.ModelRefused.class)
-                .hasMessageContaining("model.opens-documents");
+                .hasMessageContaining("model.task-flag");
         deploy(withOpensDocuments(withOpensDocuments(DocumentFixture.SERVICE, "register", "false"), "tax", "true"));
         try {
             submit();

@@ -95,11 +95,12 @@ final class ExtensionPropertyRules {
                         .equals(Optional.of(TaskAssignmentRule.APPLICANT));
     }
 
-    /** Requires the document access property to be a boolean on a user task, so that a typo cannot decide access. */
-    static Stream<Finding> checkDocumentAccess(ParsedDeployment files, ModelFile file, Element element) {
-        return BpmnDom.property(element, ProcessMetadata.OPENS_DOCUMENTS).stream()
-                .filter(value -> !BpmnDom.is(element, "userTask") || !value.matches("true|false"))
-                .map(value -> finding(file, element, "model.opens-documents", Map.of("value", value)));
+    /** Requires the flags of user tasks to be booleans on a user task, so that a typo cannot decide access. */
+    static Stream<Finding> checkTaskFlags(ParsedDeployment files, ModelFile file, Element element) {
+        return Stream.of(ProcessMetadata.OPENS_DOCUMENTS, ModelStep.OPTIONAL)
+                .flatMap(name -> BpmnDom.property(element, name).stream()
+                        .filter(value -> !BpmnDom.is(element, "userTask") || !value.matches("true|false"))
+                        .map(value -> finding(file, element, "model.task-flag", Map.of("name", name, "value", value))));
     }
 
     /** Requires a target duration to be valid and set on a step; elsewhere it would be ignored. */

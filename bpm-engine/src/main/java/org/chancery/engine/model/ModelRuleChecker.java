@@ -48,7 +48,7 @@ public final class ModelRuleChecker {
             ModelRule.eachElement(ExtensionPropertyRules::checkExchangedVariables),
             ModelRule.eachElement(ExtensionPropertyRules::checkRetention),
             ModelRule.eachElement(ExtensionPropertyRules::checkExOfficio),
-            ModelRule.eachElement(ExtensionPropertyRules::checkDocumentAccess),
+            ModelRule.eachElement(ExtensionPropertyRules::checkTaskFlags),
             ModelRule.eachElement(ExtensionPropertyRules::checkTargetDuration),
             ModelRule.eachElement(ExtensionPropertyRules::checkJurisdiction),
             ModelRule.eachElement(ExtensionPropertyRules::checkInboxColumns),

@@ -20,6 +20,7 @@ import org.w3c.dom.Element;
  * @param target the target duration
  * @param template the template handler that it calls; empty if there is none or it is misconfigured
  * @param lasting whether it may have an effect that outlasts the case, after which the applicant cannot withdraw
+ * @param optional whether it is a task that the case offers, but does not wait for
  */
 public record ModelStep(
         String id,
@@ -31,10 +32,14 @@ public record ModelStep(
         boolean multiInstance,
         Optional<Duration> target,
         Optional<TemplateTask> template,
-        boolean lasting) {
+        boolean lasting,
+        boolean optional) {
 
     /** Extension property of a step: an ISO 8601 duration in days, hours, minutes and seconds, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";
+
+    /** Extension property of a user task, see {@link #optional}. */
+    static final String OPTIONAL = "optionalTask";
 
     private static final Pattern KINDS = Pattern.compile("task|\\w+Task|subProcess|transaction|callActivity|\\w+Event");
     private static final Duration MAX_TARGET = Duration.ofDays(3660);
@@ -76,7 +81,10 @@ public record ModelStep(
                         node.isMultiInstance(),
                         BpmnDom.property(node.element(), TARGET).flatMap(ModelStep::parseTarget),
                         template,
-                        template.map(TemplateTask::hasLastingEffect).orElseGet(() -> actsOutsideCase(node))));
+                        template.map(TemplateTask::hasLastingEffect).orElseGet(() -> actsOutsideCase(node)),
+                        BpmnDom.property(node.element(), OPTIONAL)
+                                .filter("true"::equals)
+                                .isPresent()));
     }
 
     /** Returns whether the node broadcasts a signal, or calls a worker or handler, whose effects are unknown. */

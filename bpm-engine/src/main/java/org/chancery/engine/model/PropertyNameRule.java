@@ -34,6 +34,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
     private static final Set<String> OF_WORKER = Set.of(ProcessMetadata.WORKER_INPUTS, ProcessMetadata.WORKER_RESULTS);
     private static final Set<String> OTHERS = Set.of(
             ModelStep.TARGET,
+            ModelStep.OPTIONAL,
             PartyRule.PARTY,
             SeparationRule.SEPARATE_FROM,
             SeparationRule.CORRECTION_NOTICE,

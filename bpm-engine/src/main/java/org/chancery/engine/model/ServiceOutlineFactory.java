@@ -39,7 +39,8 @@ final class ServiceOutlineFactory {
                     inputs.stream()
                             .filter(ServiceOutlineFactory::isDecision)
                             .map(FormField::key)
-                            .toList()));
+                            .toList(),
+                    process.steps().get(element).optional()));
         });
         process.templateResults().forEach(key -> add(fields, FormField.result(key), Source.COMPUTED));
         return new ServiceOutline(

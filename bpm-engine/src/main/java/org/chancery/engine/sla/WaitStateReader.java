@@ -36,7 +36,12 @@ record WaitStateReader(
 
     /** Returns a supplier to call after the transaction, because counting the in-memory queue may block. */
     Supplier<WaitState> read(Actor actor, CaseEntity caseEntity) {
-        List<OpenStep> tasks = findTasks(caseEntity);
+        List<OpenStep> tasks = findTasks(caseEntity).stream()
+                .filter(task -> !files.process(task.definitionId())
+                        .steps()
+                        .get(task.element())
+                        .optional())
+                .toList();
         OpenStep open = findStep("ACT_RU_INCIDENT", "ACTIVITY_ID_", Reason.STUCK, caseEntity)
                 .or(() -> tasks.stream().min(Comparator.comparing(OpenStep::reason)))
                 .or(() -> findStep("ACT_RU_EXT_TASK", "ACT_ID_", Reason.SYSTEM, caseEntity))

@@ -44,7 +44,7 @@ class ModificationRulesTest {
     }
 
     private static ModelStep step(String id, Kind kind) {
-        return new ModelStep(id, "", "", kind, "p", "", false, Optional.empty(), Optional.empty(), false);
+        return new ModelStep(id, "", "", kind, "p", "", false, Optional.empty(), Optional.empty(), false, false);
     }
 
     /** Every step is marked as visited, to show that this alone permits no move. */

@@ -42,13 +42,18 @@ class CaseActionPanel extends Div {
                 .forEach((element, reason) -> add(MessageBanner.problem(
                         getTranslation("case.stuck", texts.elementName(view.definitionId(), element, "", locale)),
                         user.hasRole(Actor.Role.ADMINISTRATOR) ? reason : getTranslation("case.stuck.text"))));
-        if (!userTasks.isEmpty()) {
+        List<UserTaskService.Task> required =
+                userTasks.stream().filter(task -> !isOptional(task)).toList();
+        if (!required.isEmpty()) {
             Section needed = Widgets.styled(new Section(new H2(getTranslation("nav.asked"))), "case-needed");
-            userTasks.forEach(task -> needed.add(taskLink(task)));
+            required.forEach(task -> needed.add(taskLink(task)));
             add(needed);
         } else if (current && !askedByModule && user.hasRole(Actor.Role.APPLICANT) && isWithOffice(view)) {
             add(Widgets.styled(new Paragraph(getTranslation("case.nothing-needed")), "inset"));
         }
+        userTasks.stream()
+                .filter(this::isOptional)
+                .forEach(task -> add(new Paragraph(new Anchor("inbox?task=" + task.id(), name(task)))));
         if (!CaseOutcomePanel.hasOutcome(view.summary())) {
             Optional.ofNullable(texts.get(view.definitionId(), locale)
                             .get("status." + view.summary().status()))
@@ -63,14 +68,23 @@ class CaseActionPanel extends Div {
         return view.summary().status() == CaseService.Status.OPEN
                 && view.incidents().isEmpty()
                 && texts.outline(view.definitionId()).tasks().stream()
-                        .noneMatch(
-                                task -> task.groups().isEmpty() && view.tokens().contains(task.element()));
+                        .noneMatch(task -> task.groups().isEmpty()
+                                && !task.optional()
+                                && view.tokens().contains(task.element()));
+    }
+
+    private boolean isOptional(UserTaskService.Task task) {
+        return texts.outline(task.definitionId()).tasks().stream()
+                .anyMatch(step -> step.optional() && step.element().equals(task.element()));
+    }
+
+    private String name(UserTaskService.Task task) {
+        return texts.elementName(task.definitionId(), task.element(), task.name(), getLocale());
     }
 
     private Paragraph taskLink(UserTaskService.Task task) {
-        String name = texts.elementName(task.definitionId(), task.element(), task.name(), getLocale());
         Paragraph line = new Paragraph(Widgets.styled(
-                new Anchor("inbox?task=" + task.id(), getTranslation("case.todo", name)), "action", "primary"));
+                new Anchor("inbox?task=" + task.id(), getTranslation("case.todo", name(task))), "action", "primary"));
         task.due().ifPresent(due -> line.add(new Span(getTranslation("due.by", time.dateTime(due, getLocale())))));
         return line;
     }

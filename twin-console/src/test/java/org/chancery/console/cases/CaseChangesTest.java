@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CaseChangesTest {
 
     private static final ServiceOutline OUTLINE = new ServiceOutline(
-            List.of(new ServiceOutline.Task("correct", List.of(), Optional.empty(), List.of(), List.of())),
+            List.of(new ServiceOutline.Task("correct", List.of(), Optional.empty(), List.of(), List.of(), false)),
             Map.of(),
             List.of(),
             true);

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +24,8 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PackManifest;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
@@ -124,6 +127,27 @@ class AccountPacksTest {
     }
 
     @Test
+    void saleWaitsForThePaymentAndNotForAnOptionalWithdrawal() {
+        Map<String, String> scenarios =
+                new HashMap<>(ShippedPacks.files("property-transfer").filterBySuffix(ModelFiles.SCENARIO));
+        String sale = scenarios.get("co-owned-home.scenario").replace("GB00002", "GB00077");
+        scenarios.put("unpaid.scenario", sale.substring(0, sale.indexOf(BUYER_ID) + BUYER_ID.length()));
+        new ScenarioPlayer(NODE, NODE.processEngine(), NODE.ledger(), CLOCK)
+                .play("property-transfer", scenarios, "unpaid.scenario", 2, AccountPacksTest::otherPerson);
+        Actor buyer = otherPerson("party:buyer");
+        String number = NODE.cases().list(buyer, "", 0, 1).getFirst().number();
+
+        assertThat(NODE.tasks().inbox(buyer, number))
+                .extracting(UserTaskService.Task::element)
+                .containsExactly("withdrawAsBuyer");
+        assertThat(NODE.service(SlaService.class)
+                        .waitState(buyer, number)
+                        .orElseThrow()
+                        .element())
+                .isEqualTo("deposit");
+    }
+
+    @Test
     void bidderDoesNotSeeHowManyOthersHaveBid() {
         play("public-tender", "sealed-bids.scenario");
         String bid = NODE.cases().list(ScenarioActors.APPLICANT, "", 0, 100).stream()
@@ -137,6 +161,12 @@ class AccountPacksTest {
         assertThat(visibleTo(ScenarioActors.APPLICANT, bid))
                 .containsPattern(disclosed.formatted("bidHash"))
                 .doesNotContainPattern(disclosed.formatted("bidCount|pendingBids|newCount|newPending"));
+    }
+
+    /** Keeps a test's cases out of the other tests' lists. */
+    private static Actor otherPerson(String name) {
+        Actor usual = ScenarioActors.named(name);
+        return new Actor(usual.personId() + "-other", usual.organisation(), usual.roles(), usual.groups());
     }
 
     private static void play(String pack, String scenario) {

@@ -122,6 +122,12 @@ class BookPageWriter {
                             false))
                     .orElseThrow()));
         }
+        accounts.stream() // repeated above the table, which is long on a phone
+                .filter(account -> account.balance().signum() < 0)
+                .limit(LATEST)
+                .forEach(account -> section.appendChild(element("p", "overspent", accountLink(account.name()))
+                        .appendText(" ")
+                        .appendChildren(tags(account))));
         HtmlTable table = staff
                 ? table(formatter.typeName(type), "books.account", "books.received", "books.paid", "books.available")
                 : table(formatter.typeName(type), "books.line", "books.budget", "books.spent", "books.share");

@@ -225,6 +225,8 @@ class BookScreensIT {
         assertThat(page.locator("tr:has-text('2120501-01')"))
                 .containsText(Pattern.compile("Overspent by ¥124,000.00.*100.4%"));
         assertThat(page.locator("tr:has-text('2050202')")).not().containsText("Overspent");
+        assertThat(page.locator(".overspent a"))
+                .hasText(new String[] {"Street cleaning and waste", "Road maintenance"});
         checkBothLanguages(page, "budget", ".share");
         page.getByText("Street cleaning and waste").first().click();
         checkBothLanguages(page, "budget-line", ".rows");

@@ -1,5 +1,6 @@
 package org.chancery.features.monitors.console;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -93,7 +94,8 @@ public class AlertQueueView extends AbstractConsoleView implements BeforeEnterOb
                 "monitors.priority",
                 "monitors.subject",
                 "monitors.raised",
-                "monitors.assignee");
+                "monitors.assignee",
+                "monitors.case");
         for (Alert alert : alerts) {
             AlertFormatter formatter = new AlertFormatter(context, alert);
             table.addRow(
@@ -101,7 +103,10 @@ public class AlertQueueView extends AbstractConsoleView implements BeforeEnterOb
                     formatter.priority(),
                     AlertFormatter.asEntered(text(formatter.subject())),
                     text(formatter.time(alert.raised())),
-                    text(formatter.assignee()));
+                    text(formatter.assignee()),
+                    alert.caseNumber()
+                            .<Component>map(number -> new Anchor("case/" + number, number))
+                            .orElseGet(() -> text("")));
         }
         Div pager = Widgets.box("pager");
         if (page > 0) {
