@@ -19,6 +19,7 @@ import org.chancery.console.account.AccountStore;
 import org.chancery.console.demo.DemoProgress;
 import org.chancery.console.security.DemoAccounts;
 import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ModelFiles;
@@ -39,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Fills a new demo with cases, in the background, by playing the scenarios that each pack lists in
- * {@code demo/cases.json}. It does nothing in a cluster, or if a case exists.
+ * {@code demo/cases.json}. It does nothing in a cluster, or if anyone has applied.
  */
 @Profile("demo")
 @ConditionalOnBooleanProperty("chancery.example-cases")
@@ -124,8 +125,7 @@ class DemoCaseGenerator {
     }
 
     private void generate() {
-        if (!awaitWritable()
-                || !engine.cases().list(account("auditor"), "", 0, 1).isEmpty()) {
+        if (!awaitWritable() || hasApplications()) {
             return;
         }
         Random random = new Random(1);
@@ -146,6 +146,14 @@ class DemoCaseGenerator {
                     number % RUNS_PER_UNFINISHED_RUN == 0 ? random.nextDouble(0.9) : 1);
         }
         LOG.info("Finished creating example cases.");
+    }
+
+    /** Other cases do not count, because the demo's data makes monitors open some at once. */
+    private boolean hasApplications() {
+        Actor auditor = account("auditor");
+        return engine.cases().list(auditor, "", 0, CaseService.MAX_RESULTS).stream()
+                .map(summary -> engine.cases().view(auditor, summary.number()).definitionId())
+                .anyMatch(definition -> engine.models().outline(definition).hasApplicant());
     }
 
     /** Returns false if the node is stopping. */
