@@ -37,6 +37,10 @@ public interface AccountService {
     @Permission(Permission.Check.NODE)
     Optional<UserAccount> findByProviderSubject(String subject);
 
+    /** Returns an account whose identity was verified with this number. */
+    @Permission(Permission.Check.NODE)
+    Optional<UserAccount> findByIdentifier(String identifier);
+
     /** Returns the accounts of staff and workers and those with a pending change, ordered by user name. */
     @Permission(Permission.Check.NODE)
     List<UserAccount> findManaged();

@@ -85,6 +85,10 @@ public interface CaseService {
     @Permission(OBJECT)
     List<Summary> list(Actor actor, String query, int offset, int limit);
 
+    /** Returns a case that the user may see, without its fields. Unlike {@link #view}, this is no read of personal data. */
+    @Permission(OBJECT)
+    Summary summary(Actor actor, @RouteByCase String caseNumber);
+
     /** Returns a case, limited to what the user may see. */
     @Permission(OBJECT)
     View view(Actor actor, @RouteByCase String caseNumber);

@@ -96,10 +96,17 @@ final class AccountRepository {
         return findByAlias(connection, "subject " + subject);
     }
 
+    Optional<UserAccount> findByIdentifier(Connection connection, String identifier) {
+        return findByAlias(connection, "identifier " + identifier);
+    }
+
     private static List<String> aliases(UserAccount account) {
-        String user = "user " + account.username();
-        String subject = account.access().providerSubject();
-        return subject.isEmpty() ? List.of(user) : List.of(user, "subject " + subject);
+        return Stream.of(
+                        "user " + account.username(),
+                        "subject " + account.access().providerSubject(),
+                        "identifier " + account.profile().verifiedIdentifier())
+                .filter(alias -> !alias.endsWith(" "))
+                .toList();
     }
 
     private Optional<UserAccount> findByAlias(Connection connection, String alias) {

@@ -77,6 +77,11 @@ public final class DefaultAccountService implements AccountService {
     }
 
     @Override
+    public Optional<UserAccount> findByIdentifier(String identifier) {
+        return transactions.run(connection -> accounts.findByIdentifier(connection, identifier));
+    }
+
+    @Override
     public List<UserAccount> findManaged() {
         return transactions.run(accounts::findManaged);
     }

@@ -7,10 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.disclosure.FieldFilter;
+import org.chancery.engine.documents.JointKey;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.model.DefaultModelService;
@@ -38,23 +41,44 @@ final class CaseFieldReader {
         this.keys = keys;
     }
 
-    List<Field> read(Connection connection, CaseEntity caseEntity, Visibility visibility) {
-        Map<String, Object> variables = history.findVariables(caseEntity.rootId());
+    List<Field> read(Connection connection, CaseEntity caseEntity, Visibility visibility, FieldFilter filter) {
         return read(
                 caseEntity,
                 visibility,
-                variables,
-                new PersonalFieldRepository(connection, keys).findByCase(caseEntity.number()));
+                filter,
+                history.findVariables(caseEntity.rootId()),
+                new PersonalFieldRepository(connection, keys).loadRows(caseEntity.number()));
     }
 
-    /** Decrypts historical rows into personal fields by key. */
-    Map<String, PersonalFieldRepository.Decrypted> decrypt(
-            String caseNumber, List<PersonalFieldRepository.EncryptedRow> rows) {
-        return PersonalFieldRepository.decryptAll(caseNumber, rows, keys);
-    }
-
-    /** Builds the fields from the given variables and personal fields instead of the current ones. */
+    /** Builds the fields from the given variables and rows, which may be historical. */
     List<Field> read(
+            CaseEntity caseEntity,
+            Visibility visibility,
+            FieldFilter filter,
+            Map<String, Object> variables,
+            List<PersonalFieldRepository.EncryptedRow> rows) {
+        List<Field> fields = readVisible(
+                caseEntity, visibility, variables, PersonalFieldRepository.decryptAll(caseEntity.number(), rows, keys));
+        Map<String, Set<String>> shown = new HashMap<>();
+        for (Field field : fields) {
+            String key = PersonalFieldRepository.fieldKey(field.name());
+            Set<String> subjects = PersonalFieldRepository.findSubjects(rows, key);
+            if (subjects.isEmpty() && variables.get(key) instanceof PersonalValue.Encrypted computed) {
+                subjects = JointKey.readSubjects(computed.ciphertext());
+            }
+            if (field.value().isPresent() && !subjects.isEmpty()) {
+                shown.put(key, subjects);
+            }
+        }
+        Set<String> refused = filter.findRefused(shown);
+        return fields.stream()
+                .map(field -> refused.contains(PersonalFieldRepository.fieldKey(field.name()))
+                        ? new Field(field.name(), field.labels(), Optional.empty(), Field.State.HIDDEN)
+                        : field)
+                .toList();
+    }
+
+    private List<Field> readVisible(
             CaseEntity caseEntity,
             Visibility visibility,
             Map<String, Object> variables,

@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.function.Function;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.DeploymentLeafFinder;
+import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.RecordedFieldDecryptor;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
@@ -46,13 +48,18 @@ final class CaseReceiptFactory {
     }
 
     /** Creates a receipt with the values that the viewer may see, including personal fields. */
-    Receipt receiptForViewer(byte[] caseSalt, Visibility visibility, long leaf) {
+    Receipt receiptForViewer(byte[] caseSalt, Visibility visibility, FieldFilter filter, long leaf) {
         return receipt(caseSalt, leaf, (value, part) -> {
             if (!visibility.canSeeWithheld(value.name())) {
                 return value.withheld();
             }
             return visibility.canReadPersonal(value.name())
-                    ? new RecordedFieldDecryptor(part, keys).withPlaintext(value)
+                    ? new RecordedFieldDecryptor(part, keys)
+                            .withPlaintext(
+                                    value,
+                                    subject -> filter.findRefused(Map.of(
+                                                    PersonalFieldRepository.fieldKey(value.name()), Set.of(subject)))
+                                            .isEmpty())
                     : value;
         });
     }

@@ -192,6 +192,13 @@ public final class CaseStarter {
         return prepare(applicant, definition, form, values, IdempotencyKey.ofOpening(request), beforeStart);
     }
 
+    /** Returns whether {@link #prepareOpening} has opened a case for this request. */
+    public boolean isOpened(Connection connection, String request) {
+        return new CaseRepository(connection)
+                .findByIdempotencyKey(IdempotencyKey.ofOpening(request).hash())
+                .isPresent();
+    }
+
     /** Creates the subject keys, which needs its own quorum round, and returns the work for the transaction. */
     private Function<Connection, String> prepare(
             Actor actor,

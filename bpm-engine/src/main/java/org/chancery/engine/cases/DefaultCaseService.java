@@ -15,6 +15,9 @@ import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.backtest.CaseRecordLocator;
 import org.chancery.engine.backtest.DecisionReevaluator;
+import org.chancery.engine.disclosure.DataRequest.Channel;
+import org.chancery.engine.disclosure.DisclosureGate;
+import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
@@ -42,6 +45,7 @@ public final class DefaultCaseService implements CaseService {
     private final CaseReceiptFactory receipts;
     private final HistoricCaseReader pastViews;
     private final DecisionReevaluator reevaluator;
+    private final DisclosureGate disclosures;
 
     public DefaultCaseService(
             TransactionRunner transactions,
@@ -51,7 +55,9 @@ public final class DefaultCaseService implements CaseService {
             DefaultModelService models,
             SubjectKeyStore keys,
             Ledger ledger,
-            Function<Leaf, Optional<PrivatePart>> decryptor) {
+            Function<Leaf, Optional<PrivatePart>> decryptor,
+            DisclosureGate disclosures) {
+        this.disclosures = disclosures;
         this.transactions = transactions;
         this.starter = starter;
         this.withdrawer = new CaseWithdrawer(engine.getRuntimeService(), models.files());
@@ -132,8 +138,14 @@ public final class DefaultCaseService implements CaseService {
     }
 
     @Override
+    public Summary summary(Actor actor, String caseNumber) {
+        return transactions.run(connection ->
+                withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> caseEntity.summary()));
+    }
+
+    @Override
     public View view(Actor actor, String caseNumber) {
-        return transactions.run(connection -> withVisibleCase(
+        return disclosures.disclose(session -> transactions.run(connection -> withVisibleCase(
                 connection,
                 actor,
                 caseNumber,
@@ -143,7 +155,11 @@ public final class DefaultCaseService implements CaseService {
                         position.tokens(caseEntity),
                         position.passedElements(caseEntity),
                         position.incidents(caseEntity),
-                        fields.read(connection, caseEntity, visibility))));
+                        fields.read(
+                                connection,
+                                caseEntity,
+                                visibility,
+                                FieldFilter.of(session, actor, Channel.CASE, caseEntity))))));
     }
 
     @Override
@@ -153,15 +169,16 @@ public final class DefaultCaseService implements CaseService {
                     requireLeaf(connection, caseEntity, leaf);
                     return VisibleCase.of(connection, caseEntity, visibility);
                 }));
-        return pastViews.view(
+        return disclosures.disclose(session -> pastViews.view(
                 visible.caseEntity(),
                 visible.visibility(),
-                visible.leaves().stream().filter(item -> item <= leaf).toList());
+                FieldFilter.of(session, actor, Channel.CASE, visible.caseEntity()),
+                visible.leaves().stream().filter(item -> item <= leaf).toList()));
     }
 
     /** Returns the fields visible to a user who reviews the handling of a case without being involved in it. */
     public List<Field> fieldsForReviewer(Connection connection, CaseEntity caseEntity) {
-        return fields.read(connection, caseEntity, rights.outsiderVisibility(caseEntity)).stream()
+        return fields.read(connection, caseEntity, rights.outsiderVisibility(caseEntity), Map::keySet).stream()
                 .filter(field -> field.state() == Field.State.SHOWN)
                 .toList();
     }
@@ -189,7 +206,11 @@ public final class DefaultCaseService implements CaseService {
                     requireLeaf(connection, caseEntity, leaf);
                     return VisibleCase.of(connection, caseEntity, visibility);
                 }));
-        return receipts.receiptForViewer(visible.salt(), visible.visibility(), leaf);
+        return disclosures.disclose(session -> receipts.receiptForViewer(
+                visible.salt(),
+                visible.visibility(),
+                FieldFilter.of(session, actor, Channel.RECEIPT, visible.caseEntity()),
+                leaf));
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.chancery.engine.CaseService.View;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.cases.HistoricRowSet.Row;
+import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
@@ -55,7 +56,7 @@ final class HistoricCaseReader {
      * @param current the case's current state
      * @param leaves indexes of its records up to the requested one, ascending
      */
-    View view(CaseEntity current, Visibility visibility, List<Long> leaves) {
+    View view(CaseEntity current, Visibility visibility, FieldFilter filter, List<Long> leaves) {
         HistoricRowSet rows =
                 new HistoricRowSet(Set.of("CH_CASE", "CH_FIELD", EXECUTIONS, INCIDENTS, ACTIVITY_INSTANCES, VARIABLES));
         leaves.forEach(leaf -> decryptor
@@ -71,7 +72,7 @@ final class HistoricCaseReader {
                 tokens(historic, rows),
                 passedElements(historic, rows),
                 incidents(historic, rows),
-                fields.read(historic, visibility, variables(historic, rows), personalFields(historic, rows)));
+                fields.read(historic, visibility, filter, variables(historic, rows), personalFields(historic, rows)));
     }
 
     private static CaseEntity toEntity(CaseEntity current, Row row) {
@@ -147,13 +148,11 @@ final class HistoricCaseReader {
                 .value();
     }
 
-    private Map<String, PersonalFieldRepository.Decrypted> personalFields(CaseEntity historic, HistoricRowSet rows) {
-        return fields.decrypt(
-                historic.number(),
-                rows.select("CH_FIELD", "CASE_NUMBER_", historic.number())
-                        .map(row -> new PersonalFieldRepository.EncryptedRow(
-                                row.text("FIELD_"), row.text("PERSON_ID_"), (byte[])
-                                        row.values().get("CIPHERTEXT_")))
-                        .toList());
+    private static List<PersonalFieldRepository.EncryptedRow> personalFields(CaseEntity historic, HistoricRowSet rows) {
+        return rows.select("CH_FIELD", "CASE_NUMBER_", historic.number())
+                .map(row ->
+                        new PersonalFieldRepository.EncryptedRow(row.text("FIELD_"), row.text("PERSON_ID_"), (byte[])
+                                row.values().get("CIPHERTEXT_")))
+                .toList();
     }
 }

@@ -20,6 +20,9 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.disclosure.DataRequest.Channel;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -40,12 +43,30 @@ record CaseDocumentStore(
 
     private static final Duration COUNTER_UPLOAD_PERIOD = Duration.ofMinutes(15);
 
-    List<Document> list(Connection connection, CaseViewer viewer, DataSubjectResolver parties) {
+    List<Document> list(
+            Connection connection, CaseViewer viewer, DataSubjectResolver parties, DisclosureGate.Session session) {
         List<DocumentRow> rows = DocumentRow.findByCase(connection, viewer.caseNumber());
         boolean canInspect = !rows.isEmpty() && accessPolicy.allows(viewer);
         return rows.stream()
-                .map(row -> toDocument(viewer, canInspect, parties, row))
+                .map(row -> filter(toDocument(viewer, canInspect, parties, row), viewer, row, session, Channel.CASE))
                 .toList();
+    }
+
+    /** A list discloses only the name, as the field {@code #documentName}. The content is the field {@code #document}. */
+    private static Document filter(
+            Document document, CaseViewer viewer, DocumentRow row, DisclosureGate.Session session, Channel channel) {
+        if (document.state() != State.SHOWN || viewer.is(row.by())) {
+            return document;
+        }
+        boolean content = channel == Channel.DOCUMENT;
+        DataRequest request = DataRequest.ofCase(
+                DataRequest.Reader.of(viewer.actor()),
+                channel,
+                viewer.file(),
+                Map.of(content ? "#document" : "#documentName", JointKey.readSubjects(row.encryptedLabel())));
+        return session.request(request.withItem(content ? row.id() : "")).isEmpty()
+                ? document
+                : row.toRedactedDocument(State.HIDDEN);
     }
 
     static boolean canAttach(CaseViewer viewer) {
@@ -148,13 +169,20 @@ record CaseDocumentStore(
         }
     }
 
-    Content content(Actor actor, String number, String id) {
+    Content content(Actor actor, String number, String id, DisclosureGate.Session session) {
         record Found(String address, Document document) {}
         Found found = context.transactions().run(connection -> {
             CaseViewer viewer = context.requireViewer(connection, actor, number);
             DocumentRow row = DocumentRow.require(connection, number, id);
             DataSubjectResolver parties = context.parties(connection, viewer);
-            return new Found(row.address(), toDocument(viewer, accessPolicy.allows(viewer), parties, row));
+            return new Found(
+                    row.address(),
+                    filter(
+                            toDocument(viewer, accessPolicy.allows(viewer), parties, row),
+                            viewer,
+                            row,
+                            session,
+                            Channel.DOCUMENT));
         });
         Document document = found.document();
         byte[] bytes = Optional.of(found.address())

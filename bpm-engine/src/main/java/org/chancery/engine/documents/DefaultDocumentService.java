@@ -10,12 +10,13 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.UserTaskService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.authorization.WriteRateLimiter;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -24,6 +25,7 @@ import org.chancery.ledger.SubjectKeyStore;
 public final class DefaultDocumentService implements DocumentService {
 
     private final TransactionRunner transactions;
+    private final DisclosureGate disclosures;
     private final DocumentContext context;
     private final TaskDraftStore drafts;
     private final CaseDocumentStore documents;
@@ -39,7 +41,9 @@ public final class DefaultDocumentService implements DocumentService {
             TransactionRunner transactions,
             DefaultModelService models,
             CaseAccessPolicy rights,
-            UserTaskService tasks) {
+            DefaultUserTaskService tasks,
+            DisclosureGate disclosures) {
+        this.disclosures = disclosures;
         this.transactions = transactions;
         this.context = new DocumentContext(transactions, rights, keys, models, config.clock());
         DocumentPolicy rules = config.documents();
@@ -75,7 +79,7 @@ public final class DefaultDocumentService implements DocumentService {
 
     @Override
     public DocumentSet documentSet(Actor actor, String caseNumber) {
-        return transactions.run(connection -> {
+        return disclosures.disclose(session -> transactions.run(connection -> {
             CaseViewer viewer = context.requireViewer(connection, actor, caseNumber);
             Optional<InternalNotes> internal = viewer.staff()
                     ? Optional.of(
@@ -83,11 +87,11 @@ public final class DefaultDocumentService implements DocumentService {
                     : Optional.empty();
             DataSubjectResolver parties = context.parties(connection, viewer);
             return new DocumentSet(
-                    documents.list(connection, viewer, parties),
+                    documents.list(connection, viewer, parties, session),
                     CaseDocumentStore.canAttach(viewer),
                     internal,
                     parties.selectable());
-        });
+        }));
     }
 
     @Override
@@ -102,7 +106,7 @@ public final class DefaultDocumentService implements DocumentService {
 
     @Override
     public Content content(Actor actor, String caseNumber, String documentId) {
-        return documents.content(actor, caseNumber, documentId);
+        return disclosures.disclose(session -> documents.content(actor, caseNumber, documentId, session));
     }
 
     @Override

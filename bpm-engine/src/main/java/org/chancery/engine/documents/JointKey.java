@@ -86,7 +86,7 @@ public final class JointKey {
     }
 
     /** Returns the ids of the subjects whose erasure makes this ciphertext unreadable. */
-    static Set<String> readSubjects(byte[] ciphertext) {
+    public static Set<String> readSubjects(byte[] ciphertext) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(ciphertext))) {
             return readSubjects(in);
         } catch (IOException e) {

@@ -31,6 +31,7 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseSubjectIds;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.engine.task.UserTaskPermissions;
 import org.operaton.bpm.engine.OptimisticLockingException;
 
@@ -40,7 +41,10 @@ import org.operaton.bpm.engine.OptimisticLockingException;
  * draft's ciphertext and a subject who appears only in drafts cannot be selected for erasure.
  */
 record TaskDraftStore(
-        DocumentContext context, UserTaskService tasks, DeploymentResourceCache files, WriteRateLimiter rateLimiter) {
+        DocumentContext context,
+        DefaultUserTaskService tasks,
+        DeploymentResourceCache files,
+        WriteRateLimiter rateLimiter) {
 
     /** Enough for four lists of maximum length. */
     static final int MAX_JSON_BYTES = 4 * FormInputValidator.MAX_LIST_LENGTH * 3;
@@ -90,7 +94,7 @@ record TaskDraftStore(
     }
 
     private UserTaskService.Task requireAssigned(Actor actor, String taskId) {
-        UserTaskService.Task task = tasks.open(actor, taskId).task();
+        UserTaskService.Task task = tasks.get(actor, taskId);
         if (UserTaskPermissions.of(taskId, actor)
                 .filter(UserTaskPermissions::isAssignee)
                 .isEmpty()) {

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.ErasureService.DataSubject;
+import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.documents.DocumentErasurePreview;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseSubjectIds;
@@ -53,7 +54,7 @@ final class CaseDataSubjects {
     }
 
     /** @param labels returns a field's labels by language tag */
-    List<DataSubject> list(Function<String, Map<String, String>> labels) {
+    List<DataSubject> list(FieldFilter filter, Function<String, Map<String, String>> labels) {
         List<DataSubject> persons = new ArrayList<>();
         byPerson.forEach((person, stored) -> persons.add(new DataSubject(
                 person,
@@ -61,12 +62,13 @@ final class CaseDataSubjects {
                 !stored.isEmpty() && stored.stream().allMatch(DecryptedRow::isRemovedEntry),
                 isErased(person),
                 stored.stream()
-                        .map(field -> toField(field, labels.apply(PersonalFieldRepository.fieldKey(field.field()))))
+                        .map(field ->
+                                toField(field, filter, labels.apply(PersonalFieldRepository.fieldKey(field.field()))))
                         .toList())));
         return persons;
     }
 
-    private static Field toField(DecryptedRow stored, Map<String, String> labels) {
+    private static Field toField(DecryptedRow stored, FieldFilter filter, Map<String, String> labels) {
         if (stored.decrypted().erased()) {
             return new Field(stored.field(), labels, Optional.empty(), Field.State.ERASED);
         }
@@ -74,6 +76,9 @@ final class CaseDataSubjects {
                 ? stored.decrypted()
                         .value()
                         .flatMap(CaseDataSubjects::distinguishingValues)
+                        .filter(entry -> filter.findRefused(Map.of(
+                                        PersonalFieldRepository.fieldKey(stored.field()), Set.of(stored.personId())))
+                                .isEmpty())
                         .map(entry -> "[" + entry + "]")
                 : Optional.empty();
         return new Field(stored.field(), labels, visible, visible.isPresent() ? Field.State.SHOWN : Field.State.HIDDEN);

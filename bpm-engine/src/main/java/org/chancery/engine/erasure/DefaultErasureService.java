@@ -18,6 +18,9 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.disclosure.DataRequest.Channel;
+import org.chancery.engine.disclosure.DisclosureGate;
+import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.documents.DocumentErasurePreview;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
@@ -40,6 +43,7 @@ public final class DefaultErasureService implements ErasureService {
     private final Clock clock;
     private final ErasureHoldPolicy holds;
     private final CaseErasureExecutor executor;
+    private final DisclosureGate disclosures;
     private final ErasureCertificateFinder certificates;
 
     public DefaultErasureService(
@@ -48,7 +52,9 @@ public final class DefaultErasureService implements ErasureService {
             SubjectKeyStore keys,
             Clock clock,
             CaseErasureExecutor executor,
-            ErasureCertificateFinder certificates) {
+            ErasureCertificateFinder certificates,
+            DisclosureGate disclosures) {
+        this.disclosures = disclosures;
         this.transactions = transactions;
         this.models = models;
         this.keys = keys;
@@ -60,17 +66,18 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public List<DataSubject> dataSubjects(Actor actor, String caseNumber) {
-        return transactions.run(connection -> {
+        return disclosures.disclose(session -> transactions.run(connection -> {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
             Map<String, String> chinese = models.texts(caseEntity.definitionId(), "zh-CN");
             Map<String, String> english = models.texts(caseEntity.definitionId(), "en");
-            return subjects(connection, caseEntity).list(field -> {
-                Map<String, String> labels = new HashMap<>();
-                labels.put("zh-CN", chinese.getOrDefault("field." + field, field));
-                labels.put("en", english.getOrDefault("field." + field, field));
-                return labels;
-            });
-        });
+            return subjects(connection, caseEntity)
+                    .list(FieldFilter.of(session, actor, Channel.ERASURE, caseEntity), field -> {
+                        Map<String, String> labels = new HashMap<>();
+                        labels.put("zh-CN", chinese.getOrDefault("field." + field, field));
+                        labels.put("en", english.getOrDefault("field." + field, field));
+                        return labels;
+                    });
+        }));
     }
 
     @Override

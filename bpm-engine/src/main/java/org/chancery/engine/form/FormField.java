@@ -54,8 +54,11 @@ public record FormField(
     /** The subject of a clerk's free text. It has its own key but is not a person. */
     public static final String NOTES = "notes";
 
+    /** The name of the validator for a person's identity number. */
+    public static final String CITIZEN_ID = "citizen-id";
+
     /** Names of the validators for numbers that uniquely identify a person or organisation. */
-    private static final Set<String> IDENTIFIERS = Set.of("citizen-id", "credit-code");
+    private static final Set<String> IDENTIFIERS = Set.of(CITIZEN_ID, "credit-code");
 
     /** The type of a field's value. */
     public enum Kind {
@@ -155,6 +158,10 @@ public record FormField(
     /** Returns whether the value uniquely identifies a person or organisation (GB 11643, GB 32100). */
     public boolean identifies() {
         return check.filter(IDENTIFIERS::contains).isPresent();
+    }
+
+    public boolean identifiesPerson() {
+        return check.equals(Optional.of(CITIZEN_ID));
     }
 
     /** Returns whether the field accepts personal data as input. */

@@ -38,4 +38,9 @@ public final class ActorContext {
     public static Optional<Actor> current() {
         return Optional.ofNullable(CURRENT.get());
     }
+
+    /** Runs an action whose records name no actor, although it serves a user's request. */
+    public static <T> T runAsEngine(Supplier<T> action) {
+        return runAs(null, action);
+    }
 }

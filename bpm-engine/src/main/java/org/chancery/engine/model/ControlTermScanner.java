@@ -16,6 +16,7 @@ final class ControlTermScanner {
     private static final Pattern WORD = Pattern.compile("(?U)\\w+");
     private static final Set<String> NON_CONTROL_PROPERTIES = Set.of(
             ProcessMetadata.WORKER_INPUTS,
+            ProcessMetadata.PERSONAL_WORKER_INPUTS,
             ProcessMetadata.WORKER_RESULTS,
             "inboxColumns",
             ProcessMetadata.REASON_FIELDS);

@@ -386,6 +386,9 @@ final class DataFlowBuilder {
         if (!receives) {
             readListed(element, MessageDeclarations.FIELDS, Input.OPTIONAL, variables, ready);
             readListed(element, ProcessMetadata.WORKER_INPUTS, Input.OPTIONAL, variables, ready);
+            names(element, ProcessMetadata.PERSONAL_WORKER_INPUTS)
+                    .forEach(name ->
+                            variables.read(ready, site(element, name), ExpressionSignature.variable(name), false));
         }
         if (MessageDeclarations.callsSendHandler(implementation)) {
             readListed(element, MessageDeclarations.RECIPIENT, Input.required(StaticType.STRING), variables, ready);

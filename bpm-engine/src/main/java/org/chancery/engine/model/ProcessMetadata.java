@@ -36,6 +36,7 @@ import org.w3c.dom.Element;
  * @param flows the sequence flows
  * @param separatedSteps the ids of the steps that are subject to separation of duties
  * @param workerInputs by task id, the variables that an external worker receives
+ * @param personalWorkerInputs by task id, the personal fields and variables that it also receives
  * @param workerResults by task id, the variables that an external worker may set
  * @param errors the declared error codes
  * @param retentionDays the days for which personal data must be retained after a case ends, if declared
@@ -61,6 +62,7 @@ public record ProcessMetadata(
         List<Flow> flows,
         Set<String> separatedSteps,
         Map<String, Set<String>> workerInputs,
+        Map<String, Set<String>> personalWorkerInputs,
         Map<String, Set<String>> workerResults,
         Set<String> errors,
         Optional<Integer> retentionDays,
@@ -80,6 +82,9 @@ public record ProcessMetadata(
 
     /** Extension property of an external task: names of the variables passed to its worker; none by default. */
     static final String WORKER_INPUTS = "workerInputs";
+
+    /** Extension property of an external task, see {@link #personalWorkerInputs}. */
+    static final String PERSONAL_WORKER_INPUTS = "personalWorkerInputs";
 
     /** Extension property of a user task, see {@link #opensDocuments}. */
     static final String OPENS_DOCUMENTS = "opensDocuments";
@@ -146,6 +151,7 @@ public record ProcessMetadata(
         Map<String, String> names = new LinkedHashMap<>();
         List<Flow> flows = new ArrayList<>();
         Map<String, Set<String>> workerInputs = new LinkedHashMap<>();
+        Map<String, Set<String>> personalWorkerInputs = new LinkedHashMap<>();
         Map<String, Set<String>> workerResults = new LinkedHashMap<>();
         Optional<String> start = Optional.empty();
         Optional<Integer> retention = Optional.empty();
@@ -168,6 +174,9 @@ public record ProcessMetadata(
                 workerResults.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
             } else if (BpmnDom.isProperty(element, WORKER_INPUTS)) {
                 workerInputs.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
+            } else if (BpmnDom.isProperty(element, PERSONAL_WORKER_INPUTS)) {
+                personalWorkerInputs.put(
+                        BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
             } else if (BpmnDom.isProperty(element, RETENTION_DAYS)) {
                 retention = parseDays(element.getAttribute("value"));
             } else if (BpmnDom.is(element, "sequenceFlow")) {
@@ -202,6 +211,7 @@ public record ProcessMetadata(
                 flows,
                 separated,
                 workerInputs,
+                personalWorkerInputs,
                 workerResults,
                 errors,
                 retention,

@@ -31,7 +31,8 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ProcessMetadata.RETENTION_DAYS,
             ProcessMetadata.OPENED_BY,
             ProcessMetadata.EX_OFFICIO);
-    private static final Set<String> OF_WORKER = Set.of(ProcessMetadata.WORKER_INPUTS, ProcessMetadata.WORKER_RESULTS);
+    private static final Set<String> OF_WORKER = Set.of(
+            ProcessMetadata.WORKER_INPUTS, ProcessMetadata.PERSONAL_WORKER_INPUTS, ProcessMetadata.WORKER_RESULTS);
     private static final Set<String> OTHERS = Set.of(
             ModelStep.TARGET,
             ModelStep.OPTIONAL,

@@ -295,9 +295,10 @@ public final class EngineBootstrap {
                 shard,
                 config.officeClock(),
                 config.filingsPerHour());
-        DefaultCaseService cases =
-                new DefaultCaseService(transactions, starter, rights, engine, models, keys, ledger, decryptor);
-        DefaultUserTaskService tasks = new DefaultUserTaskService(transactions, engine, models, keys, input);
+        DefaultCaseService cases = new DefaultCaseService(
+                transactions, starter, rights, engine, models, keys, ledger, decryptor, shard.disclosures());
+        DefaultUserTaskService tasks =
+                new DefaultUserTaskService(transactions, engine, models, keys, input, shard.disclosures());
         CaseErasureExecutor erasureExecutor = new CaseErasureExecutor(transactions, keys, config.clock());
         DefaultSideLedgerAdminService ledgers =
                 new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
@@ -324,7 +325,13 @@ public final class EngineBootstrap {
         CaseCertificationService certifications = new DefaultCaseCertificationService(
                 transactions, rights, ledger, decryptor, conformanceLookup, new PublicReasonValidator(keys));
         ErasureService erasures = new DefaultErasureService(
-                transactions, models, keys, config.clock(), erasureExecutor, new ErasureCertificateFinder(ledger));
+                transactions,
+                models,
+                keys,
+                config.clock(),
+                erasureExecutor,
+                new ErasureCertificateFinder(ledger),
+                shard.disclosures());
 
         ServiceRegistry services = new ServiceRegistry();
         services.register(ModelService.class, models);
@@ -397,7 +404,15 @@ public final class EngineBootstrap {
         var inboxes = new DefaultInboxService(
                 c.engine(), transactions, c.ledger(), keys, files, c.tasks(), organisation, rights, c.clock());
         var documents = new DefaultDocumentService(
-                config, c.ledger(), c.decryptor(), keys, transactions, c.models(), rights, c.tasks());
+                config,
+                c.ledger(),
+                c.decryptor(),
+                keys,
+                transactions,
+                c.models(),
+                rights,
+                c.tasks(),
+                shard.disclosures());
         var sla = new DefaultSlaService(
                 transactions, rights, files, config.businessCalendar(), inboxes::countAhead, c.clock());
         var logins = new DefaultLoginService(transactions, keys, c.clock());

@@ -37,6 +37,7 @@ import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LocalCheckerRegistry;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.documents.PrivateValueReader;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitGate;
@@ -63,7 +64,6 @@ import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.engine.recovery.SnapshotBootstrap;
 import org.chancery.engine.recovery.WorkloadQuery;
 import org.chancery.engine.shard.ShardContext;
-import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Leaf;
@@ -269,7 +269,7 @@ public final class EngineNode implements Engine {
                 new EngineSubjectKeyStore(keys),
                 this::decryptPrivatePart,
                 gate.appliedLeaves()::watermark,
-                service(ShardCoordinator.class));
+                services);
     }
 
     /** Returns whether the node only serves reads, so start-up writes must wait until the gate opens. */
@@ -297,6 +297,10 @@ public final class EngineNode implements Engine {
     @Override
     public <T> void register(Class<T> type, Function<Engine, T> factory) {
         registry().register(type, factory.apply(this));
+    }
+
+    DisclosureGate disclosures() {
+        return shard.disclosures();
     }
 
     ServiceRegistry registry() {

@@ -65,7 +65,7 @@ public record EngineRestEndpoint(Servlet servlet, Filter filter, ServletContextL
         if (!(engine instanceof EngineNode node)) {
             throw new IllegalArgumentException("only an engine node can serve the REST API, not " + engine.getClass());
         }
-        RestShard shard = new RestShard(node.processEngine(), node.tasks());
+        RestShard shard = new RestShard(node.processEngine(), node.tasks(), node.disclosures());
         node.onCacheInvalidation(shard::clearCache);
         return shard;
     }

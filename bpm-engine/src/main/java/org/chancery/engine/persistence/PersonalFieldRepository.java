@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -141,6 +142,14 @@ public record PersonalFieldRepository(Connection connection, SubjectKeyStore key
         }
         lists.forEach((list, entries) -> decrypted.put(list, Decrypted.list(entries)));
         return decrypted;
+    }
+
+    /** Returns the subject ids of a field; none if it is empty. */
+    public static Set<String> findSubjects(List<EncryptedRow> rows, String field) {
+        return rows.stream()
+                .filter(row -> row.hasContent() && fieldKey(row.field()).equals(field))
+                .map(EncryptedRow::personId)
+                .collect(Collectors.toSet());
     }
 
     /** Returns every row of a case, with list entries listed separately, including removed ones. */

@@ -1,6 +1,7 @@
 package org.chancery.engine.persistence;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.rowimage.RowImage;
@@ -20,20 +21,25 @@ public final class RecordedFieldDecryptor {
         this.keys = keys;
     }
 
-    /** Adds the plaintext to a committed value. Returns it unchanged if it is not personal or was erased. */
-    public CommittedValue withPlaintext(CommittedValue value) {
+    /**
+     * Adds the plaintext to a committed value. Returns it unchanged if it is not personal or was erased.
+     *
+     * @param permitted decides by the id of its subject whether it may be disclosed
+     */
+    public CommittedValue withPlaintext(CommittedValue value, Predicate<String> permitted) {
         return value.opened()
-                .flatMap(disclosure -> findPlaintext(value.name(), disclosure.value())
+                .flatMap(disclosure -> findPlaintext(value.name(), disclosure.value(), permitted)
                         .map(personal -> new Disclosure(disclosure.salt(), disclosure.value(), Optional.of(personal))))
                 .map(disclosure -> new CommittedValue(value.transition(), value.name(), Optional.of(disclosure)))
                 .orElse(value);
     }
 
-    private Optional<PersonalField> findPlaintext(String field, String commitment) {
+    private Optional<PersonalField> findPlaintext(String field, String commitment, Predicate<String> permitted) {
         return fieldImages()
                 .filter(image -> image.key()[1].equals(field))
                 .filter(image -> commitment.equals(image.value("COMMITMENT_")))
-                .flatMap(image -> decrypt(image).stream())
+                .flatMap(image ->
+                        decrypt(image).filter(any -> permitted.test((String) image.value("PERSON_ID_"))).stream())
                 .findFirst();
     }
 

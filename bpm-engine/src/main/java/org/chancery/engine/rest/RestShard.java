@@ -1,14 +1,16 @@
 package org.chancery.engine.rest;
 
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /** The components that serve REST requests for one shard. */
-public record RestShard(ProcessEngine engine, UserTaskService tasks, DeploymentResourceCache files) {
+public record RestShard(
+        ProcessEngine engine, UserTaskService tasks, DeploymentResourceCache files, DisclosureGate disclosures) {
 
-    public RestShard(ProcessEngine engine, UserTaskService tasks) {
-        this(engine, tasks, new DeploymentResourceCache(engine.getRepositoryService()));
+    public RestShard(ProcessEngine engine, UserTaskService tasks, DisclosureGate disclosures) {
+        this(engine, tasks, new DeploymentResourceCache(engine.getRepositoryService()), disclosures);
     }
 
     /** Clears the cached models, in case they were read from corrupt rows. */

@@ -5,17 +5,33 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.disclosure.DataRequest.Channel;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.ExpressionScope;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.value.CaseValueCodec;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.rest.dto.externaltask.LockedExternalTaskDto;
 
 /**
  * Limits the variables of fetched external tasks to those in the task's {@code workerInputs} property; none by default.
+ * It adds those in {@code personalWorkerInputs}, once their disclosure is recorded.
  * The extension property {@code withheldVariables} names the others, since Camunda's clients can read it.
  * This is a response filter because the tasks are not known when the request arrives.
  */
@@ -39,9 +55,9 @@ final class WorkerInputFilter implements ContainerResponseFilter {
     }
 
     private ObjectNode restrict(ContainerRequestContext request, LockedExternalTaskDto task) {
-        DeploymentResourceCache files = shards.get(
-                        RestPath.parse(request.getUriInfo().getPath()).shard())
-                .files();
+        RestShard shard =
+                shards.get(RestPath.parse(request.getUriInfo().getPath()).shard());
+        DeploymentResourceCache files = shard.files();
         Set<String> allowed = files.process(task.getProcessDefinitionId())
                 .workerInputs()
                 .getOrDefault(task.getActivityId(), Set.of());
@@ -57,9 +73,64 @@ final class WorkerInputFilter implements ContainerResponseFilter {
         withheld.removeAll(task.getVariables().keySet());
         withheld.removeAll(FormSchema.RESERVED);
         ObjectNode json = mapper.valueToTree(task);
+        readPersonal(shard, task).forEach((name, value) -> {
+            withheld.remove(name);
+            boolean plain = value instanceof String || value instanceof Boolean;
+            ObjectNode variable = json.withObjectProperty("variables").putObject(name);
+            variable.put("type", plain ? value.getClass().getSimpleName() : "Json")
+                    .putObject("valueInfo");
+            variable.putPOJO("value", plain ? value : CaseValueCodec.write(value));
+        });
         if (!withheld.isEmpty()) {
             json.withObjectProperty("extensionProperties").put("withheldVariables", String.join(",", withheld));
         }
         return json;
+    }
+
+    private static Map<String, Object> readPersonal(RestShard shard, LockedExternalTaskDto task) {
+        Set<String> names = shard.files()
+                .process(task.getProcessDefinitionId())
+                .personalWorkerInputs()
+                .getOrDefault(task.getActivityId(), Set.of());
+        if (names.isEmpty()) {
+            return Map.of();
+        }
+        var transactions = new TransactionRunner(
+                (ProcessEngineConfigurationImpl) shard.engine().getProcessEngineConfiguration());
+        return shard.disclosures()
+                .disclose(session -> transactions.run(connection -> {
+                    ExecutionEntity execution =
+                            Context.getCommandContext().getExecutionManager().findExecutionById(task.getExecutionId());
+                    Optional<CaseEntity> caseEntity = Optional.ofNullable(execution)
+                            .flatMap(running ->
+                                    new CaseRepository(connection).findByRoot(running.getRootProcessInstanceId()));
+                    Map<String, Object> values = new TreeMap<>();
+                    caseEntity.ifPresent(found -> {
+                        Map<String, Set<String>> subjects = new HashMap<>();
+                        names.forEach(name -> read(execution, name).ifPresent(value -> {
+                            values.put(name, value.value());
+                            subjects.put(name, value.subjects());
+                        }));
+                        var worker = new DataRequest.Reader(task.getWorkerId().split("/")[0], "");
+                        DataRequest request = DataRequest.ofCase(worker, Channel.WORKER, found, subjects);
+                        values.keySet()
+                                .removeAll(session.request(request.withItem(task.getId()))
+                                        .keySet());
+                    });
+                    return values;
+                }));
+    }
+
+    /** Returns empty if the value is missing or erased. */
+    private static Optional<PersonalValue> read(ExecutionEntity execution, String name) {
+        ExpressionScope scope = new ExpressionScope(execution);
+        try {
+            return Optional.ofNullable(scope.read(name))
+                    .map(value -> scope.protect(value, "") instanceof PersonalValue personal
+                            ? personal
+                            : new PersonalValue(value, Set.of(), Set.of()));
+        } catch (EngineException.NotPermitted erased) {
+            return Optional.empty();
+        }
     }
 }

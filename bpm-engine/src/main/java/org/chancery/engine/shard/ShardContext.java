@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RegisterStore;
 import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.rowimage.SchemaVersions;
@@ -28,6 +29,7 @@ public final class ShardContext {
     private final LocalShardReplicas replicas;
     private final Optional<DeploymentReplicator> replicator;
     private final ReadWriteLock submissionLock = new ReentrantReadWriteLock();
+    private final DisclosureGate disclosures = new DisclosureGate();
 
     public ShardContext(String name, LocalShardReplicas replicas, InstantSource clock) {
         this.name = name;
@@ -46,6 +48,10 @@ public final class ShardContext {
 
     public boolean isMain() {
         return name.equals(ShardRegistry.MAIN);
+    }
+
+    public DisclosureGate disclosures() {
+        return disclosures;
     }
 
     /** Returns all shard replicas on this node, including this one once it runs. */

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.chancery.engine.EngineServices;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.ParsedRecord;
 import org.chancery.engine.gate.PrivatePart;
@@ -19,7 +20,7 @@ import org.chancery.ledger.SubjectKeyStore;
  *
  * @param privatePartReader decrypts a leaf's private part
  * @param appliedWatermark the index below which the database has applied every leaf
- * @param coordinator forwards its commands to the shard's leader; used only for the main shard
+ * @param services forward their commands to the shard's leader
  */
 public record ShardReplica(
         String name,
@@ -29,7 +30,12 @@ public record ShardReplica(
         SubjectKeyStore keys,
         Function<Leaf, Optional<PrivatePart>> privatePartReader,
         LongSupplier appliedWatermark,
-        ShardCoordinator coordinator) {
+        EngineServices services) {
+
+    /** Used only for the main shard. */
+    public ShardCoordinator coordinator() {
+        return services.service(ShardCoordinator.class);
+    }
 
     /** Queries the replica. May be called inside another shard's transaction. */
     public <T> T read(Function<Connection, T> query) {

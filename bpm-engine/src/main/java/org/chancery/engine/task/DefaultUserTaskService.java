@@ -10,13 +10,18 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.disclosure.DataRequest.Channel;
+import org.chancery.engine.disclosure.DisclosureGate;
+import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
@@ -52,13 +57,16 @@ public final class DefaultUserTaskService implements UserTaskService {
     private final CaseKeyProvider caseKeys;
     private final FormInputValidator input;
     private final UserTaskQuery taskQuery;
+    private final DisclosureGate disclosures;
 
     public DefaultUserTaskService(
             TransactionRunner transactions,
             ProcessEngine engine,
             DefaultModelService models,
             SubjectKeyStore keys,
-            FormInputValidator input) {
+            FormInputValidator input,
+            DisclosureGate disclosures) {
+        this.disclosures = disclosures;
         this.transactions = transactions;
         this.engine = engine;
         this.models = models;
@@ -83,8 +91,18 @@ public final class DefaultUserTaskService implements UserTaskService {
 
     @Override
     public Detail open(Actor actor, String taskId) {
+        return disclosures.disclose(
+                session -> open(actor, taskId, file -> FieldFilter.of(session, actor, Channel.TASK, file)));
+    }
+
+    /** Like {@link #open}, but returns no values, so nothing is disclosed. */
+    public Task get(Actor actor, String taskId) {
+        return open(actor, taskId, file -> fields -> Set.of()).task();
+    }
+
+    private Detail open(Actor actor, String taskId, Function<CaseEntity, FieldFilter> filter) {
         try {
-            return loadDetail(actor, taskId);
+            return loadDetail(actor, taskId, filter);
         } catch (EngineException.NotPermitted | EngineException.Failed e) {
             // The task may have been completed between two reads, removing its candidates or execution.
             throw transactions
@@ -94,7 +112,7 @@ public final class DefaultUserTaskService implements UserTaskService {
         }
     }
 
-    private Detail loadDetail(Actor actor, String taskId) {
+    private Detail loadDetail(Actor actor, String taskId, Function<CaseEntity, FieldFilter> filter) {
         return transactions.run(connection -> {
             TaskEntity task = requireOpenTask(connection, taskId, actor);
             UserTaskPermissions.of(task, actor).requireWorkScope();
@@ -107,34 +125,49 @@ public final class DefaultUserTaskService implements UserTaskService {
             return new Detail(
                     UserTaskQuery.toTask(task, UserTaskGuard.assignmentOf(task), file),
                     models.form(task.getProcessDefinitionId(), key),
-                    file.map(found -> formValues(connection, task, form, found)).orElse(Map.of()));
+                    file.map(found -> formValues(connection, task, form, found, filter.apply(found)))
+                            .orElse(Map.of()));
         });
     }
 
-    private static Optional<Object> readVariable(TaskEntity task, FormField field) {
+    private static Optional<Object> readVariable(TaskEntity task, FormField field, Map<String, Set<String>> subjects) {
         ExpressionScope scope = new ExpressionScope(task);
         try {
-            return Optional.ofNullable(scope.read(field.key()))
-                    .filter(value -> field.personal() || !scope.hasReadPersonal());
+            Optional<Object> value = Optional.ofNullable(scope.read(field.key()))
+                    .filter(any -> field.personal() || !scope.hasReadPersonal());
+            if (field.personal() && scope.protect(null, "") instanceof PersonalValue personal) {
+                subjects.put(field.key(), personal.subjects()); // even if it is empty, which also says something
+            }
+            return value;
         } catch (EngineException.NotPermitted erased) {
             return Optional.empty();
         }
     }
 
     /** Returns only the case values that the form shows. */
-    private Map<String, Object> formValues(Connection connection, TaskEntity task, FormSchema form, CaseEntity file) {
+    private Map<String, Object> formValues(
+            Connection connection, TaskEntity task, FormSchema form, CaseEntity file, FieldFilter filter) {
+        List<PersonalFieldRepository.EncryptedRow> rows =
+                new PersonalFieldRepository(connection, keys).loadRows(file.number());
         Map<String, PersonalFieldRepository.Decrypted> personal =
-                new PersonalFieldRepository(connection, keys).findByCase(file.number());
+                PersonalFieldRepository.decryptAll(file.number(), rows, keys);
         Map<String, Object> values = new HashMap<>();
+        Map<String, Set<String>> subjects = new HashMap<>();
         for (FormField field : form.fields()) {
-            // Never fill a public field with personal data: submitting the form would store it in plaintext.
-
-            Optional<Object> value = task.hasVariable(field.key())
-                    ? readVariable(task, field)
-                    : Optional.ofNullable(personal.get(field.key()))
-                            .filter(stored -> field.personal())
-                            .flatMap(PersonalFieldRepository.Decrypted::value);
-            value.ifPresent(stored -> values.put(field.key(), toFormValue(field, stored)));
+            String key = field.key();
+            if (task.hasVariable(key)) {
+                readVariable(task, field, subjects).ifPresent(value -> values.put(key, toFormValue(field, value)));
+            } else if (field.personal() && personal.containsKey(key)) {
+                // Never fill a public field with personal data: submitting the form would store it in plaintext.
+                personal.get(key).value().ifPresent(value -> {
+                    values.put(key, toFormValue(field, value));
+                    subjects.put(key, PersonalFieldRepository.findSubjects(rows, key));
+                });
+            }
+        }
+        Set<String> refused = filter.findRefused(subjects);
+        if (!refused.isEmpty()) { // an empty field would mislead the user, and submitting it would clear the value
+            throw new NotPermitted("task.field-refused", Map.of("fields", String.join(", ", refused)));
         }
         return values;
     }
@@ -204,7 +237,7 @@ public final class DefaultUserTaskService implements UserTaskService {
         Map<String, Object> shown = form.fields().stream().noneMatch(FormField::hasConditionalInput)
                 ? Map.of()
                 : caseOf(connection, task)
-                        .map(file -> formValues(connection, task, form, file))
+                        .map(file -> formValues(connection, task, form, file, fields -> Set.of()))
                         .orElse(Map.of());
         Map<String, Object> values = input.validate(form, entered, shown);
         if (task.getAssignee() == null) {

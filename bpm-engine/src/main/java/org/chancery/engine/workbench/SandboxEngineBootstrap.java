@@ -8,7 +8,6 @@ import org.chancery.engine.node.EngineBootstrap;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.sandbox.SandboxServiceLayer;
 import org.chancery.engine.shard.ShardContext;
-import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -50,7 +49,7 @@ final class SandboxEngineBootstrap implements SandboxServiceLayer {
                         keys,
                         decryptor,
                         () -> ledger.head().size(),
-                        components.services().service(ShardCoordinator.class)));
+                        components.services()));
         return new SandboxServiceLayer.Services(
                 components.services(), components.models(), components.leaderTasks()::runOnCallerThread);
     }

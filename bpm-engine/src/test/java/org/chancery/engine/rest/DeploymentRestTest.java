@@ -10,6 +10,7 @@ import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class DeploymentRestTest {
     static void start() throws LifecycleException {
         fixture = LicenceBundles.open();
         EngineRestServletSetup parts = new EngineRestServletSetup(
-                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())),
+                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks(), new DisclosureGate())),
                 fixture.cases(),
                 fixture.releases());
         server = new RestServerFixture(parts.servlet(), parts.filter(), parts.listener(), directory);

@@ -25,7 +25,6 @@ import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.engine.shard.ShardContext;
-import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -103,7 +102,7 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
                                 keys,
                                 leaf -> Optional.empty(),
                                 () -> 0,
-                                services.services().service(ShardCoordinator.class)));
+                                services.services()));
         services.deployServices().run();
         return new EngineVariant(
                 name, services.services().cases(), services.services().tasks(), () -> {
