@@ -63,6 +63,9 @@ record ErasureReport(Map<?, ?> transition, String subject, String time, Map<Stri
     }
 
     private String subjectLine(VerifierMessages messages) {
+        if (text(transition, "kind").equals("access-log")) {
+            return messages.format("erased.access-log", time);
+        }
         if (transition.containsKey("register")) {
             return messages.format("erased.entry", text(transition, "register"), time);
         }

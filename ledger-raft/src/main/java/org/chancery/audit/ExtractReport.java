@@ -20,12 +20,25 @@ record ExtractReport(ExtractVerdict.Proven extract, VerifierMessages messages, Z
         switch (extract) {
             case ExtractVerdict.RegisterEntry entry -> lines.addAll(describe(entry));
             case ExtractVerdict.Status status -> lines.add(describe(status));
+            case ExtractVerdict.AccessLog log -> lines.addAll(describe(log));
         }
         ExtractVerdict.StateRoot root = extract.root();
         lines.add(messages.format(
                 "extract.root", root.receipt().origin(), root.receipt().index(), root.size()));
         lines.add(messages.format("extract.witnesses", root.receipt().index()));
         return lines.stream().map(line -> line.replace('\n', ' ')).toList();
+    }
+
+    private List<String> describe(ExtractVerdict.AccessLog log) {
+        List<String> lines = new ArrayList<>(List.of(messages.format(
+                log.first() == 1 ? "extract.access" : "extract.access.partial",
+                log.log(),
+                log.first() - 1 + log.entries().size())));
+        for (int i = 0; i < log.entries().size(); i++) {
+            String entry = log.entries().get(i);
+            lines.add(field(log.first() + i, entry.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ")));
+        }
+        return lines;
     }
 
     private String describe(ExtractVerdict.Status status) {

@@ -2,6 +2,7 @@ package org.chancery.audit;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.ledger.verify.ReceiptVerdict;
@@ -32,6 +33,15 @@ sealed interface ExtractVerdict extends ReceiptVerdict.Interpreted {
     record Status(StateRoot root, String subject, Optional<StatusRevocationChecker.CaseStatus> last)
             implements Proven {}
 
+    /**
+     * The newest entries of a person's access log.
+     *
+     * @param log the hash of its key, which is the same in every extract of that log
+     * @param first the number of the first entry, from 1
+     * @param entries JSON documents
+     */
+    record AccessLog(StateRoot root, String log, long first, List<String> entries) implements Proven {}
+
     /** The extract proves nothing. */
     enum Rejected implements ExtractVerdict {
         /** The file or its claim is malformed or too long. */
@@ -44,6 +54,8 @@ sealed interface ExtractVerdict extends ReceiptVerdict.Interpreted {
         PROOF,
         /** The document is missing, is not expected, or does not match the proven value. */
         CONTENT,
+        /** An access log has an entry after the last one that is shown. */
+        INCOMPLETE,
         /** Another file proves a status event that the root should cover, but does not. */
         CONTRADICTED
     }

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +33,10 @@ record ExtractVerifier(ReceiptVerifier receipts) {
     private static final int LINES_BEFORE_RECEIPT = 2;
     private static final Set<String> CLAIM_MEMBERS = Set.of("entry", "key", "proof", "register");
     private static final String STATUSES = "#status";
+    private static final String ACCESS_LOGS = "#access";
 
     /** A name cannot contain the slot's separator, and only built-in names start with a number sign. */
-    private static final Pattern REGISTER = Pattern.compile(STATUSES + "|[^#\\x00]+");
+    private static final Pattern REGISTER = Pattern.compile(STATUSES + "|" + ACCESS_LOGS + "|[^#\\x00]+");
 
     private static final Pattern ENTRY_VALUE = Pattern.compile("([1-9][0-9]{0,17}) (active|closed) (\\S+)");
     private static final Pattern STATUS_VALUE = Pattern.compile("([A-Z_]+) (0|[1-9][0-9]{0,17}) (\\S+)");
@@ -87,14 +90,14 @@ record ExtractVerifier(ReceiptVerifier receipts) {
             return Rejected.ROOT;
         }
         boolean isStatus = claim.register().equals(STATUSES);
-        if (!isStatus && !receipts.isMainLog(receipt.origin())) {
+        if (!claim.register().startsWith("#") && !receipts.isMainLog(receipt.origin())) {
             return Rejected.SHARD;
         }
         try {
-            String keyHash = Sha256.base64Url(claim.register() + "\0" + claim.key());
-            Optional<String> value = new Ics23ProofVerifier(hash.get())
-                    .verify(new Hash(Sha256.of(claim.register() + "\0" + keyHash)), claim.proof())
-                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+            if (claim.register().equals(ACCESS_LOGS)) {
+                return toAccessLog(root.get(), hash.get(), claim);
+            }
+            Optional<String> value = prove(hash.get(), claim.register(), claim.key(), claim.proof());
             if (claim.document().isPresent() != (value.isPresent() && !isStatus)) {
                 return Rejected.CONTENT;
             }
@@ -102,6 +105,51 @@ record ExtractVerifier(ReceiptVerifier receipts) {
         } catch (Ics23ProofVerifier.InvalidProofException e) {
             return Rejected.PROOF;
         }
+    }
+
+    private static Optional<String> prove(Hash root, String register, String key, Object proof)
+            throws Ics23ProofVerifier.InvalidProofException {
+        String keyHash = Sha256.base64Url(register + "\0" + key);
+        return new Ics23ProofVerifier(root)
+                .verify(new Hash(Sha256.of(register + "\0" + keyHash)), proof)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    /** Requires consecutive entries, and proof that the one after the last does not exist. */
+    private static ExtractVerdict toAccessLog(StateRoot root, Hash hash, Claim claim)
+            throws Ics23ProofVerifier.InvalidProofException {
+        Map<String, Object> log =
+                claim.document().flatMap(StrictJson::parseObject).orElse(Map.of());
+        long first = log.get("first") instanceof StrictJson.Number(String literal)
+                ? CanonicalParser.number(literal).orElse(0)
+                : 0;
+        if (first < 1
+                || claim.key().isEmpty()
+                || !(log.get("entries") instanceof List<?> entries)
+                || !(claim.proof() instanceof List<?> proofs)
+                || proofs.size() != entries.size() + 1
+                || entries.isEmpty() && first > 1) {
+            return Rejected.FORMAT;
+        }
+        List<String> documents = new ArrayList<>();
+        for (int i = 0; i < proofs.size(); i++) {
+            String tag = Base64.getUrlEncoder()
+                    .withoutPadding()
+                    .encodeToString(
+                            Sha256.hmac(claim.key().getBytes(StandardCharsets.UTF_8), String.valueOf(first + i)));
+            Optional<String> value = prove(hash, ACCESS_LOGS, tag, proofs.get(i));
+            if (value.isPresent() != i < entries.size()) {
+                return value.isPresent() ? Rejected.INCOMPLETE : Rejected.CONTENT;
+            }
+            if (value.isPresent()) {
+                if (!(entries.get(i) instanceof String text)
+                        || !Sha256.base64Url(text).equals(value.get())) {
+                    return Rejected.CONTENT;
+                }
+                documents.add(text);
+            }
+        }
+        return new ExtractVerdict.AccessLog(root, Sha256.base64Url(claim.key()), first, documents);
     }
 
     /** Limits the root's time to that of its record, which {@link VerdictCaveats} compares with the signatures. */

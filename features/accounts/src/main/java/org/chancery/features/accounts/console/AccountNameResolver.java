@@ -45,7 +45,7 @@ public final class AccountNameResolver {
         return fields.isEmpty()
                 ? Optional.empty()
                 : registers
-                        .find(reader, register, key, Optional.empty(), Optional.empty())
+                        .findPublic(reader, register, key)
                         .flatMap(entry -> fields.stream()
                                 .map(field -> Objects.toString(entry.values().get(field), ""))
                                 .filter(name -> !name.isBlank())

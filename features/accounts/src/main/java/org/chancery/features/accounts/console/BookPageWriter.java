@@ -305,7 +305,7 @@ class BookPageWriter {
     /** A book's staff need not be entitled to its cases. */
     final Node caseLink(String number) {
         try {
-            context.engine().cases().view(reader, number);
+            context.engine().cases().summary(reader, number);
             return anchor("case/" + number, number);
         } catch (EngineException.NotPermitted | EngineException.NotFound hidden) {
             return text(number);

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
@@ -16,6 +17,8 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.disclosure.DataRequest.Channel;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.module.ModuleContext;
@@ -112,6 +115,23 @@ final class BankExchange {
         }
     }
 
+    private boolean mayDisclose(Row row) {
+        Set<String> subjects = StoredParty.subjectsOf(row.party());
+        return subjects.isEmpty()
+                || context.shard()
+                        .disclosures()
+                        .disclose(session -> context.transactions()
+                                .run(connection -> new CaseRepository(connection).findByNumber(row.caseNumber()))
+                                .map(found -> DataRequest.ofCase(
+                                        new DataRequest.Reader("", "bank"),
+                                        Channel.BANK,
+                                        found,
+                                        Map.of("#bankAccount", subjects)))
+                                .map(request -> session.request(request.withItem(row.id()))
+                                        .isEmpty())
+                                .orElse(true));
+    }
+
     /** Returns whether the bank has the order. */
     private boolean send(Bank bank, FinalityProver prover, Row row) throws IOException {
         Optional<String> proof =
@@ -128,6 +148,10 @@ final class BankExchange {
         Optional<StoredParty> payee = StoredParty.decrypt(context.keys(), row.party());
         if (payee.isEmpty()) {
             report(row.id(), "bank.payee-erased", Map.of());
+            return false;
+        }
+        if (!mayDisclose(row)) {
+            report(row.id(), "bank.payee-refused", Map.of());
             return false;
         }
         Book book = context.transactions()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.AesGcm;
+import org.chancery.engine.documents.JointKey;
 import org.chancery.engine.documents.PersonalValueSession;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.json.JsonCodec;
@@ -55,5 +56,12 @@ record StoredParty(BankParty party, String salt) {
                 .map(decrypted -> (List<?>) decrypted.value())
                 .map(values -> new StoredParty(
                         new BankParty((String) values.get(0), (String) values.get(1)), (String) values.get(2)));
+    }
+
+    /** Returns the subjects whose keys encrypt a stored party; none if it is stored in clear. */
+    static Set<String> subjectsOf(String stored) {
+        return stored.startsWith("{")
+                ? Set.of()
+                : JointKey.readSubjects(Base64.getDecoder().decode(stored.split(" ")[1]));
     }
 }

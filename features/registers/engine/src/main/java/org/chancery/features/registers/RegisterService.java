@@ -17,7 +17,7 @@ import org.chancery.engine.RouteByCase;
 /**
  * Reads registers (ADR 0060). Only the steps of cases and {@linkplain RegisterLoadService approved loads} write them.
  * Anyone may read an open register; a closed one needs its custodian's department or an auditor. Only the custodian sees
- * personal values, and the entries of a personal register, which has neither searches nor extracts. A register that the user may not read is {@link EngineException.NotFound}. Thread-safe.
+ * personal values, and the entries of a personal register, which has neither searches nor extracts. A register that the user may not read is {@link EngineException.NotFound}. Personal and closed fields also pass the {@link org.chancery.engine.disclosure.DisclosureGate}. Thread-safe.
  */
 public interface RegisterService {
 
@@ -35,7 +35,7 @@ public interface RegisterService {
     Register get(Actor actor, String register);
 
     /**
-     * Returns the latest versions of up to {@link #PAGE_SIZE} entries, including closed ones.
+     * Returns the latest versions of up to {@link #PAGE_SIZE} entries, including closed ones, without personal values.
      *
      * @param field the key or an indexed field; results are ordered by it
      * @param prefix the start of its value; empty for all
@@ -62,6 +62,10 @@ public interface RegisterService {
     Optional<Entry> find(
             Actor actor, String register, String key, Optional<LocalDate> validOn, Optional<Instant> recordedBy);
 
+    /** Returns the version that applies today without its personal values, so nobody's tracker lists the read. */
+    @Permission(OBJECT)
+    Optional<Entry> findPublic(Actor actor, String register, String key);
+
     /**
      * Returns up to {@link #PAGE_SIZE} versions, newest first.
      *
@@ -79,6 +83,16 @@ public interface RegisterService {
      */
     @Permission(TWIN)
     Changes changes(Actor actor, String register, String after);
+
+    /**
+     * Returns today's values of an entry to another department, as far as the register's access policy allows.
+     *
+     * @param purpose one that the policy declares for the caller's department
+     * @param justification empty, or why this is an emergency. That opens a review case.
+     * @throws EngineException.NotPermitted if the purpose is not declared, or the caller is a citizen
+     */
+    @Permission(OBJECT)
+    Answer request(Actor actor, String register, String key, Set<String> fields, String purpose, String justification);
 
     /** Returns whether a case holds the entry. */
     @Permission(OBJECT)
@@ -122,7 +136,7 @@ public interface RegisterService {
      * @param source the number of the case, or the id of the load; only for the custodian and auditors
      * @param values the {@linkplain org.chancery.engine.value.CaseValues case values} that the user may read, by field;
      *     empty fields are omitted
-     * @param withheld the personal fields that the user may not read
+     * @param withheld the fields that the user may not read
      * @param erased the personal fields whose subject was erased
      */
     record Entry(
@@ -136,6 +150,13 @@ public interface RegisterService {
             Map<String, Object> values,
             Set<String> withheld,
             Set<String> erased) {}
+
+    /**
+     * @param found false if there is no entry, or every field is refused
+     * @param values empty fields are omitted
+     * @param refused the code of the reason, by field
+     */
+    record Answer(boolean found, Map<String, Object> values, Map<String, String> refused) {}
 
     /** @param next the position of the next page, if there is one */
     record Page(List<Entry> entries, Optional<String> next) {}

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.form.SuggestionProvider;
@@ -36,7 +35,7 @@ record RegisterSuggestionProvider(Engine engine) implements SuggestionProvider {
                     .flatMap(field -> registers.search(user, register, field, prefix, "").entries().stream())
                     .map(Entry::key)
                     .distinct()
-                    .flatMap(key -> registers.find(user, register, key, Optional.empty(), Optional.empty()).stream())
+                    .flatMap(key -> registers.findPublic(user, register, key).stream())
                     .filter(entry -> !entry.closed())
                     .limit(MAX_SUGGESTIONS)
                     .map(entry -> toSuggestion(declaration, entry))
@@ -48,7 +47,6 @@ record RegisterSuggestionProvider(Engine engine) implements SuggestionProvider {
 
     private static Suggestion toSuggestion(RegisterDeclaration declaration, Entry entry) {
         Map<String, Object> columns = new HashMap<>(entry.values());
-        columns.keySet().removeIf(key -> declaration.field(key).orElseThrow().personal());
         String description = declaration.indexes().stream()
                 .map(columns::get)
                 .filter(Objects::nonNull)

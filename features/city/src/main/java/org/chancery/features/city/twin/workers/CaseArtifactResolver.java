@@ -30,7 +30,7 @@ public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
                                 caseNumber, "ordersHash", CaseArtifact.Kind.ORDERS, DeviceCommandIssuer.COLLECTION))
                 .toList();
         if (!all.isEmpty()) {
-            engine.cases().view(reader, caseNumber); // throws if the user may not read the case
+            engine.cases().summary(reader, caseNumber); // throws if the user may not read the case
         }
         return all;
     }

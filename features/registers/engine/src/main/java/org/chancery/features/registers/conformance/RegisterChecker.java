@@ -88,6 +88,7 @@ final class RegisterChecker implements ModuleChecker {
             case "load-approved" -> approve(event);
             case "entries-loaded" -> load(event);
             case "load-ended" -> loads.remove(event.text("load"));
+            case "access-recorded" -> addAccesses(event);
             case "state-root" -> checkRoot(event);
             case "status" -> {
                 Object status = event.members().get("facts") instanceof Map<?, ?> facts ? facts.get("status") : "";
@@ -210,6 +211,18 @@ final class RegisterChecker implements ModuleChecker {
 
     private static long version(String value) {
         return value.isEmpty() ? 0 : Long.parseLong(value.split(" ")[0]);
+    }
+
+    /** An access log only grows. Otherwise a proof that it is complete would be worthless. */
+    private void addAccesses(Event event) {
+        for (Object entry : (List<?>) event.members().get("entries")) {
+            Map<?, ?> members = (Map<?, ?>) entry;
+            String slot = WitnessState.slot("#access", (String) members.get("keyHash"));
+            if (!state.get(slot).isEmpty()) {
+                report(event, "access-replaced");
+            }
+            put(slot, (String) members.get("value"));
+        }
     }
 
     private void put(String slot, String value) {

@@ -133,7 +133,7 @@ final class RegisterStepChecker {
     /** Such a read names no key. A shard's ledger has no declarations, so there it may be of any register. */
     private boolean isPersonalRead(Task task, Event event) {
         Rules rules = state.summary().registers().get(event.text("register"));
-        return event.type().equals("entry-read")
+        return event.type().matches("entry-read|entry-refused")
                 && "false".equals(task.properties().get("lockEntry"))
                 && !event.members().containsKey("keyHash")
                 && (rules == null || rules.hidesKeys());
@@ -159,7 +159,7 @@ final class RegisterStepChecker {
         // Whether values are valid, and whether a version applies on a given day, is not visible in the map.
         boolean explained = reason.equals(required)
                 || required.isEmpty() && reason.equals("invalid")
-                || reads && reason.matches("absent|invalid");
+                || reads && reason.matches("absent|invalid|denied");
         boolean rightState = !event.type().equals("entry-written")
                 || event.text("value").contains(" closed ") == task.template().equals("closeEntry");
         return explained && rightState ? Optional.empty() : Optional.of("register-outcome");

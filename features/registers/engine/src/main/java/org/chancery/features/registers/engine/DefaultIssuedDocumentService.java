@@ -5,8 +5,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.disclosure.DataRequest.Channel;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseEntity;
@@ -14,6 +18,7 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.engine.IssuedDocumentRepository.Stored;
 
 /** Fills documents from their register, and compares them with what it says today. */
@@ -25,7 +30,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                 .run(connection -> new IssuedDocumentRepository(connection)
                         .findByCase(caseNumber).stream()
                                 .filter(stored -> mayRead(connection, actor, stored))
-                                .map(stored -> fill(connection, stored, List.of()))
+                                .map(stored -> toDocument(connection, stored, List.of()))
                                 .toList());
     }
 
@@ -40,17 +45,20 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                                                 .findByNumber(stored.caseNumber())
                                                 .orElseThrow()
                                                 .title(),
-                                        fill(connection, stored, List.of())))
+                                        toDocument(connection, stored, List.of())))
                                 .toList());
     }
 
     @Override
     public IssuedDocument get(Actor actor, String code) {
-        return context.transactions()
-                .run(connection -> new IssuedDocumentRepository(connection)
-                        .find(code)
-                        .filter(stored -> mayRead(connection, actor, stored))
-                        .map(stored -> fill(connection, stored, stored.type().fields())))
+        return context.shard()
+                .disclosures()
+                .disclose(session -> context.transactions()
+                        .run(connection -> new IssuedDocumentRepository(connection)
+                                .find(code)
+                                .filter(stored -> mayRead(connection, actor, stored))
+                                .map(stored ->
+                                        fill(connection, stored, stored.type().fields(), session, actor))))
                 .orElseThrow(() -> new EngineException.NotFound("document", ""));
     }
 
@@ -58,31 +66,63 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
     public Optional<IssuedDocument> check(String code) {
         return Optional.of(code)
                 .filter(text -> text.matches("[\\w-]{22}"))
-                .flatMap(wellFormed -> context.transactions()
-                        .run(connection -> new IssuedDocumentRepository(connection)
-                                .find(wellFormed)
-                                .map(stored ->
-                                        fill(connection, stored, stored.type().disclose()))));
+                .flatMap(wellFormed -> context.shard()
+                        .disclosures()
+                        .disclose(session -> context.transactions()
+                                .run(connection -> new IssuedDocumentRepository(connection)
+                                        .find(wellFormed)
+                                        .map(stored -> fill(
+                                                connection,
+                                                stored,
+                                                stored.type().disclose(),
+                                                session,
+                                                RegisterService.ANONYMOUS)))));
     }
 
     private static boolean mayRead(Connection connection, Actor actor, Stored stored) {
+        return declared(connection, stored).isCustodian(actor) || isHolder(connection, actor, stored);
+    }
+
+    private static boolean isHolder(Connection connection, Actor actor, Stored stored) {
         Optional<String> holder = stored.party().isPresent()
                 ? stored.party().map(new PartyRepository(connection).findJoined(stored.caseNumber())::get)
                 : new CaseRepository(connection)
                         .findByNumber(stored.caseNumber())
                         .map(CaseEntity::applicant);
-        return declared(connection, stored).isCustodian(actor) || holder.equals(Optional.of(actor.personId()));
+        return holder.equals(Optional.of(actor.personId()));
     }
 
     private static DeclarationRepository.Declared declared(Connection connection, Stored stored) {
         return new DeclarationRepository(connection).find(stored.register()).orElseThrow();
     }
 
-    private IssuedDocument fill(Connection connection, Stored stored, List<String> fields) {
+    /** The holder's own reads are not recorded, although the certificate may name other people. */
+    private IssuedDocument fill(
+            Connection connection, Stored stored, List<String> fields, DisclosureGate.Session session, Actor reader) {
+        if (isHolder(connection, reader, stored)) {
+            return toDocument(connection, stored, fields);
+        }
+        DataRequest request = new EntryRequests(
+                        declared(connection, stored).declaration(), DataRequest.Reader.of(reader), Channel.CERTIFICATE)
+                .of(issuedVersion(connection, stored), fields)
+                .forCase(new CaseRepository(connection).findByNumber(stored.caseNumber()));
+        Set<String> refused = session.request(request.withItem(stored.key())).keySet();
+        return toDocument(
+                connection,
+                stored,
+                fields.stream().filter(field -> !refused.contains(field)).toList());
+    }
+
+    private static EntryVersion issuedVersion(Connection connection, Stored stored) {
+        return new EntryRepository(connection, stored.register())
+                .history(stored.key(), stored.version() + 1, 1)
+                .getFirst();
+    }
+
+    private IssuedDocument toDocument(Connection connection, Stored stored, List<String> fields) {
         RegisterDeclaration declaration = declared(connection, stored).declaration();
         EntryRepository entries = new EntryRepository(connection, stored.register());
-        EntryVersion entry =
-                entries.history(stored.key(), stored.version() + 1, 1).getFirst();
+        EntryVersion entry = issuedVersion(connection, stored);
         return new IssuedDocument(
                 stored.code(),
                 stored.type().name(),

@@ -11,6 +11,8 @@ import java.util.function.BiConsumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.disclosure.DataRequest.Channel;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -171,13 +173,20 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
     @Override
     public List<Row> staged(Actor actor, String id, int batch) {
         String register = get(actor, id).register();
-        return context.transactions().run(connection -> {
-            EntryKeys keys = keys(connection, requireCustodian(connection, actor, register));
-            return new LoadRepository(connection)
-                    .findBatch(id, batch).stream()
-                            .map(row -> keys.decrypt(row).orElseGet(() -> new Row(row.line(), Map.of())))
-                            .toList();
-        });
+        return context.shard()
+                .disclosures()
+                .disclose(session -> context.transactions().run(connection -> {
+                    var declared = requireCustodian(connection, actor, register);
+                    EntryKeys keys = keys(connection, declared);
+                    var requests = new EntryRequests(declared, DataRequest.Reader.of(actor), Channel.LOAD);
+                    return new LoadRepository(connection)
+                            .findBatch(id, batch).stream()
+                                    .map(row -> keys.decrypt(row)
+                                            .filter(plain -> session.request(keys.toRequest(plain, requests))
+                                                    .isEmpty())
+                                            .orElseGet(() -> new Row(row.line(), Map.of())))
+                                    .toList();
+                }));
     }
 
     /** Cancels expired loads, and starts writing the approved ones. A background task of the leader. */

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.disclosure.DataRequest.Channel;
+import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
@@ -59,24 +65,26 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
 
     @Override
     public Page search(Actor actor, String register, String field, String prefix, String after) {
-        return read(actor, register, (declared, entries) -> {
+        return disclose(session -> read(actor, register, (declared, entries) -> {
             RegisterDeclaration declaration = declared.declaration();
             requireNotPersonal(declaration);
             if (!field.equals(declaration.key()) && !declaration.indexes().contains(field)) {
                 throw new EngineException.InvalidInput("field", "register.not-indexed", Map.of());
             }
+            String item = String.join(" ", field, prefix.strip(), after);
+            requireSearchable(declaration, actor, field, session, item);
             List<EntryRepository.Match> matches = field.equals(declaration.key())
                     ? entries.searchKeys(prefix.strip(), after, PAGE_SIZE + 1)
                     : entries.searchIndex(field, prefix.strip(), after, PAGE_SIZE + 1);
             return new Page(
                     matches.stream()
                             .limit(PAGE_SIZE)
-                            .map(match -> toEntry(match.entry(), declared, actor))
+                            .map(match -> toPublicEntry(match.entry(), declared, actor, session, item))
                             .toList(),
                     matches.size() > PAGE_SIZE
                             ? Optional.of(matches.get(PAGE_SIZE - 1).position())
                             : Optional.empty());
-        });
+        }));
     }
 
     @Override
@@ -105,23 +113,32 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     @Override
     public Optional<Entry> find(
             Actor actor, String register, String key, Optional<LocalDate> validOn, Optional<Instant> recordedBy) {
-        LocalDate day = validOn.orElseGet(() ->
-                LocalDate.ofInstant(context.clock().instant(), context.config().zone()));
-        return read(
+        LocalDate day = validOn.orElseGet(this::today);
+        return disclose(session -> read(
                 actor,
                 register,
                 (declared, entries) -> entries.find(storedKey(declared, key), day, recordedBy)
-                        .map(entry -> toEntry(entry, declared, actor)));
+                        .map(entry -> toEntry(entry, declared, actor, session, entry.key()))));
+    }
+
+    @Override
+    public Optional<Entry> findPublic(Actor actor, String register, String key) {
+        LocalDate today = today();
+        return disclose(session -> read(
+                actor,
+                register,
+                (declared, entries) -> entries.find(storedKey(declared, key), today, Optional.empty())
+                        .map(entry -> toPublicEntry(entry, declared, actor, session, entry.key()))));
     }
 
     @Override
     public List<Entry> history(Actor actor, String register, String key, int before) {
-        return read(
+        return disclose(session -> read(
                 actor,
                 register,
                 (declared, entries) -> entries.history(storedKey(declared, key), before, PAGE_SIZE).stream()
-                        .map(entry -> toEntry(entry, declared, actor))
-                        .toList());
+                        .map(entry -> toEntry(entry, declared, actor, session, entry.key()))
+                        .toList()));
     }
 
     @Override
@@ -136,10 +153,64 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
                     new ChangeRepository(connection, register).findAfter(after, MAX_CHANGES);
             return new Changes(
                     changed.keys().stream()
-                            .map(key -> toEntry(entries.findLatest(key).orElseThrow(), declared, actor))
+                            .map(key -> toEntry(entries.findLatest(key).orElseThrow(), declared, actor, Set.of()))
                             .toList(),
                     changed.position());
         });
+    }
+
+    @Override
+    public Answer request(
+            Actor actor, String register, String key, Set<String> fields, String purpose, String justification) {
+        if (actor.organisation().equals(ANONYMOUS.organisation())) {
+            throw new EngineException.NotPermitted("role-required", Map.of());
+        }
+        LocalDate today = today();
+        return disclose(session -> context.transactions().run(connection -> {
+            RegisterDeclaration declaration = new DeclarationRepository(connection)
+                    .find(register)
+                    .orElseThrow(() -> new EngineException.NotFound("register", register))
+                    .declaration();
+            requireValid(declaration, key, fields);
+            EntryRepository entries = new EntryRepository(connection, register);
+            String stored = new EntryKeys(declaration, context.keys(), entries)
+                    .locate(key, context.config().checks());
+            Optional<EntryVersion> entry =
+                    entries.find(stored, today, Optional.empty()).filter(found -> !found.closed());
+            var requests = new EntryRequests(declaration, DataRequest.Reader.of(actor), Channel.REQUEST);
+            DataRequest request = declaration.personal()
+                    ? requests.ofPerson(
+                            key,
+                            fields,
+                            entry.map(found -> EntryRequests.subjectsOf(found, declaration.key()))
+                                    .orElse(Set.of(DataRequest.NO_SUBJECT)),
+                            context.config().checks())
+                    : requests.of(
+                            fields.stream()
+                                    .collect(Collectors.toMap(
+                                            field -> field,
+                                            field -> entry.map(found -> EntryRequests.subjectsOf(found, field))
+                                                    .orElse(Set.of()))),
+                            entry.map(requests::findIdentifiers).orElse(Map.of()));
+            Map<String, String> refused =
+                    session.request(request.withItem(stored).withPurpose(purpose, justification));
+            Map<String, Object> values = new TreeMap<>();
+            fields.stream()
+                    .filter(field -> !refused.containsKey(field))
+                    .forEach(field ->
+                            entry.flatMap(found -> found.read(field)).ifPresent(value -> values.put(field, value)));
+            return new Answer(entry.isPresent() && refused.size() < fields.size(), values, refused);
+        }));
+    }
+
+    private static void requireValid(RegisterDeclaration declaration, String key, Set<String> fields) {
+        if (key.isBlank() || key.length() > RegisterDeclaration.MAX_KEY_LENGTH) {
+            throw new EngineException.InvalidInput("key", "register.request-key", Map.of());
+        }
+        if (fields.isEmpty()
+                || fields.stream().anyMatch(field -> declaration.field(field).isEmpty())) {
+            throw new EngineException.InvalidInput("fields", "register.request-fields", Map.of());
+        }
     }
 
     @Override
@@ -168,6 +239,11 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
         if (!entry.map(EntryVersion::mapValue).equals(proof.value())) {
             throw new EngineException.NotCurrent(null); // the database is behind the ledger, or was altered
         }
+        entry.ifPresent(found -> disclose(session -> read(
+                actor,
+                register,
+                (declared, entries) -> requireNone(
+                        findRefused(found, declared, actor, found.values().keySet(), session, stripped), register))));
         return toFile(register, stripped, entry.map(EntryVersion::documentText), proof);
     }
 
@@ -177,8 +253,7 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
 
     @Override
     public String statusExtract(Actor actor, String caseNumber) {
-        String status =
-                context.cases().view(actor, caseNumber).summary().status().name();
+        String status = context.cases().summary(actor, caseNumber).status().name();
         String pseudonym = context.transactions()
                 .run(connection -> new CaseRepository(connection)
                         .findByNumber(caseNumber)
@@ -236,12 +311,68 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
         return declared.isCustodian(actor) || actor.hasRole(Actor.Role.AUDITOR);
     }
 
-    private static Entry toEntry(EntryVersion entry, Declared declared, Actor actor) {
+    /** The order and the matches of a search would reveal a refused field. */
+    private static void requireSearchable(
+            RegisterDeclaration register, Actor actor, String field, DisclosureGate.Session session, String item) {
+        if (!register.open()) {
+            var requests = new EntryRequests(register, DataRequest.Reader.of(actor), Channel.REGISTER);
+            Map<String, Set<String>> searched = field.equals(register.key()) ? Map.of() : Map.of(field, Set.of());
+            requireNone(
+                    session.request(requests.of(searched, Map.of()).withItem(item))
+                            .keySet(),
+                    register.name());
+        }
+    }
+
+    private static boolean requireNone(Set<String> refused, String register) {
+        if (!refused.isEmpty()) {
+            throw new EngineException.NotPermitted("register.denied", Map.of("register", register));
+        }
+        return true;
+    }
+
+    private static Entry toPublicEntry(
+            EntryVersion entry, Declared declared, Actor actor, DisclosureGate.Session session, String item) {
+        Set<String> withheld = new HashSet<>(entry.personal().keySet());
+        withheld.addAll(findRefused(entry, declared, actor, entry.values().keySet(), session, item));
+        return toEntry(entry, declared, actor, withheld);
+    }
+
+    private LocalDate today() {
+        return LocalDate.ofInstant(context.clock().instant(), context.config().zone());
+    }
+
+    private <T> T disclose(Function<DisclosureGate.Session, T> query) {
+        return context.shard().disclosures().disclose(query);
+    }
+
+    private static Set<String> findRefused(
+            EntryVersion entry,
+            Declared declared,
+            Actor actor,
+            Set<String> fields,
+            DisclosureGate.Session session,
+            String item) {
+        var requests = new EntryRequests(declared.declaration(), DataRequest.Reader.of(actor), Channel.REGISTER);
+        return session.request(requests.of(entry, fields).withItem(item)).keySet();
+    }
+
+    private static Entry toEntry(
+            EntryVersion entry, Declared declared, Actor actor, DisclosureGate.Session session, String item) {
+        Set<String> fields = new HashSet<>(entry.values().keySet());
+        if (declared.isCustodian(actor)) {
+            fields.addAll(entry.personal().keySet());
+        }
+        return toEntry(entry, declared, actor, findRefused(entry, declared, actor, fields, session, item));
+    }
+
+    private static Entry toEntry(EntryVersion entry, Declared declared, Actor actor, Set<String> refused) {
         Map<String, Object> values = new TreeMap<>(entry.values());
-        Set<String> withheld = new TreeSet<>();
+        values.keySet().removeAll(refused);
+        Set<String> withheld = new TreeSet<>(refused);
         Set<String> erased = new TreeSet<>();
         for (String field : entry.personal().keySet()) {
-            if (declared.isCustodian(actor)) {
+            if (declared.isCustodian(actor) && !refused.contains(field)) {
                 entry.read(field).ifPresentOrElse(value -> values.put(field, value), () -> erased.add(field));
             } else {
                 withheld.add(field);

@@ -6,10 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.AesGcm;
 import org.chancery.engine.FieldValidator;
+import org.chancery.engine.disclosure.DataRequest;
 import org.chancery.engine.documents.JointKey;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.json.JsonCodec;
@@ -132,6 +135,22 @@ final class EntryKeys {
         personal.ifPresent(cells::putAll);
         Row row = new Row(staged.line(), cells);
         return personal.filter(cells(row, true)::equals).map(same -> row);
+    }
+
+    /** Describes the personal and closed cells of a decrypted row. */
+    DataRequest toRequest(Row row, EntryRequests requests) {
+        Map<String, Set<String>> fields = new HashMap<>();
+        cells(row, false).keySet().stream()
+                .filter(field -> !register.open()
+                        && !field.equals(register.key())
+                        && register.field(field).isPresent())
+                .forEach(field -> fields.put(field, Set.of()));
+        cells(row, true).keySet().forEach(field -> fields.put(field, Set.of(subject(row))));
+        Optional<String> identifier = requests.identifierFields()
+                .flatMap(field -> Stream.ofNullable(row.cells().get(field)))
+                .findFirst();
+        return requests.of(
+                fields, identifier.map(number -> Map.of(subject(row), number)).orElse(Map.of()));
     }
 
     private String subject(Row row) {

@@ -21,6 +21,16 @@ public record RegisterReader(Connection connection) {
                 .map(DeclarationRepository.Declared::declaration);
     }
 
+    public Optional<RegisterDeclaration> findDeclaration(String register) {
+        return new DeclarationRepository(connection).find(register).map(DeclarationRepository.Declared::declaration);
+    }
+
+    /** Returns the latest version of the service that owns a deployed register. Its texts translate the register. */
+    public String findDefinitionId(String register) {
+        DeclarationRepository registers = new DeclarationRepository(connection);
+        return registers.definitionId(registers.find(register).orElseThrow());
+    }
+
     /** Returns the public values of an entry's latest version; none if it is absent or closed. It takes no lock. */
     public Map<String, Object> findValues(String register, String key) {
         return new EntryRepository(connection, register)

@@ -7,6 +7,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,9 +18,12 @@ import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.cases.ServiceTaskContext;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.disclosure.DataRequest.Channel;
 import org.chancery.engine.documents.PersonalValueSession;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
 import org.chancery.engine.value.CaseValues;
@@ -98,6 +102,11 @@ final class RegisterStepExecutor {
         Optional<EntryVersion> entry = read(main ->
                         new EntryRepository(main, task.register()).find(key, day, Optional.empty()))
                 .filter(found -> !found.closed());
+        Set<String> fields = new HashSet<>(task.values().values());
+        fields.addAll(task.personalValues().values());
+        if (entry.isPresent() && isRefused(requests().of(entry.get(), fields))) {
+            throw refuse("denied", rejection("register.denied"));
+        }
         if (entry.isEmpty() && task.foundIn().isEmpty()) {
             throw refuse("absent", rejection("register.absent"));
         }
@@ -127,7 +136,20 @@ final class RegisterStepExecutor {
                 .filter(found -> !found.closed())
                 .map(EntryVersion::personal)
                 .orElse(Map.of());
-        Set<String> subjects = context.readPersonal(task.key()).subjects();
+        PersonalValue person = context.readPersonal(task.key());
+        Set<String> subjects = person.subjects();
+        if (isRefused(requests()
+                .ofPerson(
+                        CaseValues.toText(person.value()),
+                        task.personalValues().values(),
+                        subjects,
+                        context.config().checks()))) {
+            record(context.transitions()
+                    .newTransition("entry-refused")
+                    .with("register", task.register())
+                    .with("reason", "denied"));
+            throw context.error("denied", rejection("register.denied"));
+        }
         record(context.transitions().newTransition("entry-read").with("register", task.register()));
         new TreeMap<>(task.personalValues()).forEach((variable, field) -> {
             Object value = Optional.ofNullable(stored.get(field))
@@ -137,6 +159,21 @@ final class RegisterStepExecutor {
                     .orElse(null);
             context.setPersonalVariable(variable, new PersonalValue(value, subjects, Set.of()));
         });
+    }
+
+    private EntryRequests requests() {
+        return new EntryRequests(declaration, DataRequest.Reader.ENGINE, Channel.STEP);
+    }
+
+    private boolean isRefused(DataRequest request) {
+        return !request.fields().isEmpty()
+                && !context.shard()
+                        .disclosures()
+                        .discloseToStep(
+                                context.connection(),
+                                request.forCase(
+                                        new CaseRepository(context.connection()).findByNumber(context.caseNumber())))
+                        .isEmpty();
     }
 
     private void hold() {

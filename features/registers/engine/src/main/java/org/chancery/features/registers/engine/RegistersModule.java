@@ -26,6 +26,7 @@ import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.features.registers.RegisterService;
+import org.chancery.features.registers.StateProofService;
 import org.chancery.features.registers.conformance.RegisterConformance;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
@@ -53,6 +54,20 @@ public final class RegistersModule
                 c.clock());
         DefaultRegisterLoadService loads = new DefaultRegisterLoadService(c);
         c.services().register(RegisterService.class, new DefaultRegisterService(c, map));
+        c.services()
+                .register(
+                        StateProofService.class,
+                        (register, keys) -> map.proveAll(register, keys)
+                                .map(proofs -> new StateProofService.Proofs(
+                                        proofs.stream()
+                                                .map(proof -> proof.value().isPresent())
+                                                .toList(),
+                                        proofs.stream()
+                                                .map(StateMap.Proof::proof)
+                                                .toList(),
+                                        c.ledger()
+                                                .receipt(proofs.getFirst().rootLeaf())
+                                                .text())));
         c.services().register(RegisterLoadService.class, loads);
         c.services().register(IssuedDocumentService.class, new DefaultIssuedDocumentService(c));
         c.services().register(EntryErasureService.class, new DefaultEntryErasureService(c));

@@ -27,6 +27,7 @@ import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.features.registers.StateProofService;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -39,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's Merkle map of register entries and case statuses, at the latest recorded root (ADR 0060). It is derived
+ * This node's Merkle map of register entries, case statuses and access logs, at the latest recorded root (ADR 0060). It is derived
  * from the public records of one shard, and rebuilt if its file is lost or wrong. Thread-safe.
  */
 final class StateMap implements AutoCloseable {
@@ -136,6 +137,17 @@ final class StateMap implements AutoCloseable {
                 .map(record -> new Proof(map.get(slot), map.prove(slot), record.index()));
     }
 
+    /** Like {@link #prove}, for several keys under one root. */
+    synchronized Optional<List<Proof>> proveAll(String register, List<String> keys) {
+        return prove(register, keys.getFirst()).map(first -> {
+            SparseMerkleMap map = open();
+            return keys.stream()
+                    .map(key -> slotOfKey(register, key))
+                    .map(slot -> new Proof(map.get(slot), map.prove(slot), first.rootLeaf()))
+                    .toList();
+        });
+    }
+
     /** Records new roots until the map covers the ledger, for a few seconds at most. Only for the leader. */
     void recordRoots() {
         long deadline = System.nanoTime() + TIME_SLICE.toNanos();
@@ -230,6 +242,10 @@ final class StateMap implements AutoCloseable {
                     event.members()
                             .path("entries")
                             .forEach(entry -> updates.add(toUpdate(event.text("register"), entry)));
+                case "access-recorded" ->
+                    event.members()
+                            .path("entries")
+                            .forEach(entry -> updates.add(toUpdate(StateProofService.ACCESS_LOGS, entry)));
                 case "register-declared" ->
                     updates.add(new Update(slotOfKey("#register", event.text("register")), event.text("file")));
                 case "status" ->
