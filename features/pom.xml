@@ -26,6 +26,7 @@
     <module>registers/engine</module>
     <module>accounts</module>
     <module>monitors</module>
+    <module>access</module>
   </modules>
 
   <dependencies>

@@ -114,6 +114,17 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>access</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- It reads the shipped packs. -->
       <groupId>org.chancery</groupId>
       <artifactId>twin-console</artifactId>

@@ -15,6 +15,7 @@ import org.chancery.perf.city.IngestBench;
 import org.chancery.perf.cluster.ClusterBench;
 import org.chancery.perf.cluster.RestartBench;
 import org.chancery.perf.cluster.ShardsBench;
+import org.chancery.perf.exchange.ExchangeBench;
 import org.chancery.perf.faults.ClusterFaultRunner;
 import org.chancery.perf.faults.CrashRecoveryRunner;
 import org.chancery.perf.faults.DeliveryCrashPoint;
@@ -191,6 +192,11 @@ public final class BenchLauncher {
     @Command
     int accounts(@Parameters(defaultValue = "200000") int transfers) throws Exception {
         return reportTargets(AccountsBench.run(keptDirectory("accounts"), transfers));
+    }
+
+    @Command
+    int exchange(@Parameters(defaultValue = "30000") int reads) throws Exception {
+        return reportTargets(ExchangeBench.run(keptDirectory("exchange"), reads));
     }
 
     @Command

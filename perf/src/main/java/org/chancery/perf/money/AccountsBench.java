@@ -24,6 +24,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Posting;
 import org.chancery.perf.Timing;
+import org.chancery.perf.WitnessedBenchNode;
 
 /** Measures transfers in bulk, and from single steps of cases, with many accounts and with one that all of them debit. */
 public final class AccountsBench {
@@ -68,7 +69,7 @@ public final class AccountsBench {
 
     /** Returns the targets that were missed. */
     public static List<String> run(Path directory, int transfers) throws IOException, InterruptedException {
-        try (MoneyBenchNode node = MoneyBenchNode.start(
+        try (WitnessedBenchNode node = WitnessedBenchNode.start(
                 directory, List.of(new ServiceBundle("spend", PACK.resources(), Map.of())), Map.of())) {
             AccountsBench bench = new AccountsBench(node.engine());
             IntStream.range(0, ACCOUNTS / BookService.MAX_BATCH)

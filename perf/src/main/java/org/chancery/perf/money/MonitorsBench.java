@@ -32,6 +32,7 @@ import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.Timing;
+import org.chancery.perf.WitnessedBenchNode;
 import org.chancery.perf.money.LabelledPaymentGenerator.Episode;
 import org.chancery.perf.money.LabelledPaymentGenerator.Label;
 import org.chancery.perf.money.LabelledPaymentGenerator.Project;
@@ -86,8 +87,8 @@ public final class MonitorsBench {
     public static List<String> run(Path directory, int payments, long seed) throws IOException, InterruptedException {
         LegalClock legal = LegalClock.china();
         List<ServiceBundle> pack = List.of(ShippedPacks.bundle(ShippedPacks.files(PACK), legal));
-        try (MoneyBenchNode node =
-                MoneyBenchNode.start(directory, pack, StandardFieldChecks.all(Clock.systemUTC(), legal))) {
+        try (WitnessedBenchNode node =
+                WitnessedBenchNode.start(directory, pack, StandardFieldChecks.all(Clock.systemUTC(), legal))) {
             MonitorsBench bench = new MonitorsBench(node.engine(), new LabelledPaymentGenerator(seed, payments));
             bench.loadRegisters();
             bench.grant();

@@ -69,6 +69,7 @@ public final class DemoAccounts {
             clerk("trading", "贾公", "Jia Gong", "trading"),
             clerk("audit", "白洁", "Bai Jie", "audit"),
             new DemoUser("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),
+            clerk("doctor", "林清", "Lin Qing", "hospital"),
             new DemoUser("officer", "沈宁", "Shen Ning", "office", Role.DATA_OFFICER, Set.of()),
             new DemoUser("officer2", "罗岚", "Luo Lan", "office", Role.DATA_OFFICER, Set.of()),
             new DemoUser("admin", "高远", "Gao Yuan", "office", Role.ADMINISTRATOR, Set.of()),

@@ -1,4 +1,4 @@
-package org.chancery.perf.money;
+package org.chancery.perf;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,14 +14,12 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
-import org.chancery.perf.MachineInfo;
-import org.chancery.perf.Timing;
 
 /** One node with three voters and two checking witnesses, on H2. */
-record MoneyBenchNode(LedgerNode ledgerNode, Engine engine) implements AutoCloseable {
+public record WitnessedBenchNode(LedgerNode ledgerNode, Engine engine) implements AutoCloseable {
 
-    static MoneyBenchNode start(Path directory, List<ServiceBundle> services, Map<String, FieldValidator> checks)
-            throws IOException {
+    public static WitnessedBenchNode start(
+            Path directory, List<ServiceBundle> services, Map<String, FieldValidator> checks) throws IOException {
         System.out.println(MachineInfo.describe(directory));
         EngineConfig config = new EngineConfig(
                 "engine-1",
@@ -33,11 +31,11 @@ record MoneyBenchNode(LedgerNode ledgerNode, Engine engine) implements AutoClose
         LedgerNode node = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
         Engine engine = EngineNode.start(config, node.ledger(), node.subjectKeys());
         ConformanceService.of(node.ledger().witnesses()).startChecking(engine::newConformanceChecker);
-        return new MoneyBenchNode(node, engine);
+        return new WitnessedBenchNode(node, engine);
     }
 
     /** Waits until every witness has checked the whole log, and returns whether none has a finding. */
-    boolean awaitWitnesses() throws IOException, InterruptedException {
+    public boolean awaitWitnesses() throws IOException, InterruptedException {
         long size = engine.ledger().head().size();
         ConformanceService witnesses = ConformanceService.of(engine.ledger().witnesses());
         Timing.await(

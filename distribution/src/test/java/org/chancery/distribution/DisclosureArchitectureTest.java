@@ -1,0 +1,58 @@
+package org.chancery.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import java.util.List;
+
+/** Fails when another class starts to decrypt personal data, until someone has decided whether that is a disclosure. */
+@AnalyzeClasses(
+        packages = {"org.chancery.engine", "org.chancery.features"},
+        importOptions = ImportOption.DoNotIncludeTests.class)
+class DisclosureArchitectureTest {
+
+    private static final String DECRYPTION =
+            "(JointKey|PersonalFieldCipher|Store|DocumentContext|StoredParty|EntryKeys)\\.decrypt.*"
+                    + "|PersonalValueSession\\.open|EntryVersion\\.read"
+                    + "|PersonalFieldRepository\\.(findByCase|findAllRows|findListEntries|decryptAll)";
+
+    /** These ask the disclosure gate before anyone sees the data, or serve a class that does. */
+    private static final String GATED = """
+            BankExchange CaseDataSubjects CaseDocumentStore CaseFieldReader DefaultIssuedDocumentService
+            DefaultRegisterLoadService DefaultRegisterService DefaultUserTaskService DocumentContentReader DocumentContext
+            EntryKeys EntryVersion AccessLog RecordedFieldDecryptor RegisterStepExecutor StoredParty""";
+
+    /** These use the data within the engine, or show it only to the person who entered it or whom it is about. */
+    private static final String INTERNAL = """
+            CaseOpener ContactRepository DataSubjectResolver DefaultApplicationDraftService EntryFactory EntryRequests
+            ExpressionScope
+            InboxPreferenceStore MoneyStepExecutor PersonalDataBlindIndex PersonalFieldCipher PersonalFieldRepository
+            PersonalValueSession PublicReasonValidator Reconciler RowPlanner ScenarioCase ServiceTaskContext SubjectResolver
+            TaskDraftStore""";
+
+    /** These show the office's own notes or sign-in data, or serve an offline audit. The tracker does not list such reads. */
+    private static final String UNTRACKED = """
+            AccountRepository CommentStore DefaultEntryErasureService IncidentNoteStore LoginCipher PrivateValueReader""";
+
+    @ArchTest
+    static void onlyKnownClassesDecryptPersonalData(JavaClasses classes) {
+        List<String> decrypting = classes.stream()
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(DisclosureArchitectureTest::decrypts)
+                .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+                .distinct()
+                .toList();
+
+        assertThat(decrypting)
+                .containsExactlyInAnyOrder(
+                        String.join(" ", GATED, INTERNAL, UNTRACKED).split("\\s+"));
+    }
+
+    private static boolean decrypts(JavaAccess<?> access) {
+        return (access.getTargetOwner().getSimpleName() + "." + access.getName()).matches(DECRYPTION);
+    }
+}

@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.chancery</groupId>
+    <artifactId>features</artifactId>
+    <version>${revision}</version>
+  </parent>
+  <artifactId>access</artifactId>
+  <name>Chancery :: access</name>
+  <description>Access policies, consent, and the data tracker that shows people who read their data.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>registers-engine</artifactId>
+      <scope>compile</scope>
+    </dependency>
+  </dependencies>
+</project>

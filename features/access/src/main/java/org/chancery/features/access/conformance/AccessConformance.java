@@ -1,0 +1,18 @@
+package org.chancery.features.access.conformance;
+
+import java.util.Set;
+import org.chancery.engine.conformance.ConformanceExtension;
+
+/** Declares the event of access logs. The checker of registers adds its entries to the state map. */
+public final class AccessConformance implements ConformanceExtension {
+
+    @Override
+    public Set<String> nonFlowTransitions() {
+        return Set.of();
+    }
+
+    @Override
+    public Set<String> eventsWithoutCase() {
+        return Set.of("access-recorded");
+    }
+}

@@ -1,0 +1,2 @@
+/** What witnesses know about access logs. */
+package org.chancery.features.access.conformance;

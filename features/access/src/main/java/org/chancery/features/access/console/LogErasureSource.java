@@ -1,0 +1,102 @@
+package org.chancery.features.access.console;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.textfield.TextField;
+import jakarta.annotation.security.PermitAll;
+import java.util.List;
+import java.util.stream.Stream;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.erasures.ErasureCertificateController;
+import org.chancery.console.erasures.ErasureDecisionPanel;
+import org.chancery.console.erasures.ErasureFormatter;
+import org.chancery.console.erasures.ErasureRequestBar;
+import org.chancery.console.erasures.ErasureSource;
+import org.chancery.console.erasures.ErasuresView;
+import org.chancery.console.shell.Widgets;
+import org.chancery.engine.ErasureService.LegalBasis;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.SubjectErasure;
+import org.chancery.features.access.LogErasureService;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Adds the logs of identity numbers to the erasures page, and serves their certificates. The URL has a case, never the number. */
+@RestController
+@PermitAll
+record LogErasureSource(AccessScreenContext context, ErasureFormatter formatter)
+        implements ErasureSource<SubjectErasure> {
+
+    private static final String CERTIFICATES = "receipts/erasures/access-logs/";
+
+    private LogErasureService erasures() {
+        return context.engine().service(LogErasureService.class);
+    }
+
+    @GetMapping("/" + CERTIFICATES + "{id}")
+    ResponseEntity<byte[]> certificate(@PathVariable String id) {
+        return ErasureCertificateController.download(id, erasures()::certificate);
+    }
+
+    @Override
+    public Search search() {
+        return new Search("tracker", "tracker.erasure.case", "tracker.erasure.go", "tracker.erasure.subject");
+    }
+
+    @Override
+    public Component subjectsPanel(String caseNumber) {
+        UI ui = UI.getCurrent();
+        TextField key = new TextField(ui.getTranslation("tracker.erasure.key"));
+        key.setId("erasure-identifier");
+        return new Section(
+                new H2(ui.getTranslation("tracker.erasure.title", caseNumber)),
+                new Paragraph(ui.getTranslation("tracker.erasure.text")),
+                Widgets.box("search-bar", key),
+                new ErasureRequestBar(
+                        Stream.of(LegalBasis.values())
+                                .filter(reason -> reason != LegalBasis.RETENTION_ENDED)
+                                .toList(),
+                        ui.getTranslation("erasures.request.send"),
+                        context.errors(),
+                        reason -> erasures().request(CurrentUser.actor(), caseNumber, key.getValue(), reason)));
+    }
+
+    @Override
+    public List<SubjectErasure> list() {
+        return erasures().list(CurrentUser.actor());
+    }
+
+    @Override
+    public Component subjectLink(SubjectErasure erasure) {
+        return ErasuresView.link(
+                erasure.target().scope(), "tracker", erasure.target().scope());
+    }
+
+    @Override
+    public ErasureDecisionPanel decisionPanel(SubjectErasure erasure) {
+        return new DecisionPanel(this, erasure);
+    }
+
+    private static final class DecisionPanel extends ErasureDecisionPanel {
+
+        DecisionPanel(LogErasureSource source, SubjectErasure erasure) {
+            super(source.context.errors(), erasure);
+            add(new H2(getTranslation("tracker.erasure.title", erasure.target().scope())), feedback);
+            if (!erasure.target().item().isEmpty()) {
+                add(new Paragraph(erasure.target().item()));
+            }
+            add(source.formatter.details(erasure, CERTIFICATES, getLocale()));
+            if (erasure.state() == State.REQUESTED) {
+                add(decisionControls(
+                        getTranslation("tracker.erasure.text"),
+                        () -> source.erasures().confirm(CurrentUser.actor(), erasure.id()),
+                        () -> source.erasures().decline(CurrentUser.actor(), erasure.id())));
+            }
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package org.chancery.features.access.engine;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.module.ModuleContext;
+
+/** Gives the module's classes one shard, and this node's replica of the main one. */
+record AccessContext(ModuleContext module) {
+
+    LogKeys keys() {
+        return new LogKeys(module.shard().name(), module.keys());
+    }
+
+    Instant now() {
+        return module.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    /** Policies, registers, consents and accounts are in the main shard. */
+    <T> T readMain(Function<Connection, T> query) {
+        return module.shard().replicas().main().read(query);
+    }
+
+    AccountService accounts() {
+        return module.shard().replicas().main().services().service(AccountService.class);
+    }
+
+    Optional<String> findIdentifier(String personId) {
+        return accounts()
+                .findByPersonId(personId)
+                .map(account -> account.profile().verifiedIdentifier())
+                .filter(identifier -> !identifier.isEmpty());
+    }
+}

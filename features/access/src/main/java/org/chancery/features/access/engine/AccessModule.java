@@ -1,0 +1,60 @@
+package org.chancery.features.access.engine;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Set;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.model.DeploymentExtension;
+import org.chancery.engine.model.DeploymentExtension.Pack;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.scenario.ScenarioExtension.Sentence;
+import org.chancery.features.access.ConsentService;
+import org.chancery.features.access.LogErasureService;
+import org.chancery.features.access.TrackerService;
+
+/** Connects access policies, logs and consents to the engine. */
+public final class AccessModule implements ServiceExtension, DeploymentExtension, ScenarioExtension {
+
+    @Override
+    public String id() {
+        return "access";
+    }
+
+    @Override
+    public void register(ModuleContext c) {
+        AccessContext context = new AccessContext(c);
+        AccessLogWriter writer = new AccessLogWriter(context);
+        c.services().register(AccessLogService.class, new DefaultAccessLogService(context));
+        c.services().register(TrackerService.class, new DefaultTrackerService(context));
+        c.services().register(ConsentService.class, new DefaultConsentService(context));
+        c.services().register(LogErasureService.class, new DefaultLogErasureService(context));
+        c.shard().disclosures().install(() -> new AccessSession(context, writer));
+    }
+
+    @Override
+    public Set<String> declarationSuffixes() {
+        return Set.of(AccessPolicy.SUFFIX);
+    }
+
+    @Override
+    public List<Finding> check(Connection connection, Pack pack) {
+        return new PolicyDeployer(pack).check();
+    }
+
+    @Override
+    public void onDeployed(Connection connection, Pack pack) {
+        new PolicyDeployer(pack).deploy(connection);
+    }
+
+    @Override
+    public List<Sentence> sentences() {
+        return AccessSentences.ALL;
+    }
+
+    @Override
+    public List<String> messageBundles() {
+        return List.of("org.chancery.features.access.messages");
+    }
+}

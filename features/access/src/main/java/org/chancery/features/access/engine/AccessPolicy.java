@@ -1,0 +1,145 @@
+package org.chancery.features.access.engine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.disclosure.DisclosureGate;
+import org.chancery.engine.expression.DmnDecision;
+import org.chancery.engine.expression.DmnModel;
+import org.chancery.engine.expression.FeelEnvironment;
+import org.chancery.engine.json.DeclarationNode;
+import org.chancery.engine.template.TemplateProperties;
+
+/**
+ * What a file {@code NAME.access} declares, with its decision. Immutable.
+ *
+ * @param register empty if the policy is about the cases of a service
+ * @param service empty if it is about a register
+ * @param sensitive the fields that each need a consent of their own
+ */
+record AccessPolicy(
+        String register, String service, Map<String, Purpose> purposes, Set<String> sensitive, DmnDecision decision) {
+
+    static final String SUFFIX = ".access";
+
+    /** Applies where a pack declares nothing. */
+    static final AccessPolicy DEFAULT = readDefault();
+
+    private static final String NAME = "[A-Za-z_][\\w.-]{0,63}";
+    private static final String REASON = "[a-z0-9-]{1,64}";
+    private static final Set<String> INPUTS =
+            Set.of("channel", "department", "purpose", "field", "consent", "emergency");
+
+    /** @param fields those that its departments may ask for */
+    record Purpose(List<String> departments, List<String> legalBasis, List<String> fields) {}
+
+    /** The inputs of the decision for one field. */
+    record Question(String channel, String department, String purpose, String field, boolean emergency) {}
+
+    /** Returns the id of the decision that a declaration names. */
+    static String parseDecisionId(String file) {
+        return parseRules(file).text("decision", NAME);
+    }
+
+    private static DeclarationNode parseRules(String file) {
+        return DeclarationNode.parse(file, "access", "access.rule")
+                .object("access")
+                .allowOnly("register service decision purposes sensitive");
+    }
+
+    /**
+     * @param dmn the file that has its decision
+     * @throws NotPermitted with the code of the first error
+     */
+    static AccessPolicy parse(String file, String dmn) {
+        DeclarationNode rules = parseRules(file);
+        rules.require(rules.has("register") != rules.has("service"), "register");
+        rules.require(rules.has("register") || !rules.has("purposes"), "purposes");
+        Map<String, Purpose> purposes = new LinkedHashMap<>();
+        for (DeclarationNode purpose : rules.objects("purposes")) {
+            purpose.allowOnly("departments legalBasis fields")
+                    .require(purpose.name().matches(NAME), purpose.name());
+            Purpose parsed = new Purpose(
+                    purpose.texts("departments", TemplateProperties.CODE),
+                    List.of(purpose.text("legalBasis", "[^\\p{C}]{1,300}").split("\\s*;\\s*")),
+                    purpose.texts("fields", TemplateProperties.VARIABLE));
+            purpose.require(!parsed.departments().isEmpty(), "departments");
+            purpose.require(!parsed.fields().isEmpty(), "fields");
+            purposes.put(purpose.name(), parsed);
+        }
+        DmnDecision decision =
+                DmnModel.parse(dmn.getBytes(StandardCharsets.UTF_8)).decisions().get(parseDecisionId(file));
+        decision.inputs().keySet().stream()
+                .filter(input -> !INPUTS.contains(input))
+                .findFirst()
+                .ifPresent(input -> {
+                    throw new NotPermitted("access.input", Map.of("name", input));
+                });
+        return new AccessPolicy(
+                rules.optionalText("register", TemplateProperties.CODE).orElse(""),
+                rules.optionalText("service", NAME).orElse(""),
+                purposes,
+                Set.copyOf(rules.texts("sensitive", TemplateProperties.VARIABLE)),
+                decision);
+    }
+
+    private static AccessPolicy readDefault() {
+        try (InputStream in = AccessPolicy.class.getResourceAsStream("default-policy.dmn")) {
+            return new AccessPolicy(
+                    "",
+                    "",
+                    Map.of(),
+                    Set.of(),
+                    DmnModel.parse(in.readAllBytes()).decisions().get("default-policy"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static String target(String register, String service) {
+        return register.isEmpty() ? "service " + service : "register " + register;
+    }
+
+    Optional<Purpose> findPurpose(String name, String department) {
+        return Optional.ofNullable(purposes.get(name))
+                .filter(purpose -> purpose.departments().contains(department));
+    }
+
+    /**
+     * Returns the code of the reason for which the first matching row refuses, or empty if it permits. Without a row it
+     * refuses.
+     *
+     * @throws NotPermitted if the decision cannot be evaluated
+     */
+    Optional<String> findRefusal(Question question, boolean consent, Instant at, ZoneId zone) {
+        Map<String, Object> inputs = Map.of(
+                "channel", question.channel(),
+                "department", question.department(),
+                "purpose", question.purpose(),
+                "field", question.field(),
+                "consent", consent,
+                "emergency", question.emergency());
+        Map<String, Object> row = decision
+                .evaluateWithRequirements(new FeelEnvironment(inputs::get, zone, units -> {}), at)
+                .getLast()
+                .rows()
+                .stream()
+                .findFirst()
+                .orElse(Map.of());
+        return Boolean.TRUE.equals(row.get("permit"))
+                ? Optional.empty()
+                : Optional.of(
+                        row.get("reason") instanceof String reason && reason.matches(REASON)
+                                ? reason
+                                : DisclosureGate.NOT_ALLOWED);
+    }
+}

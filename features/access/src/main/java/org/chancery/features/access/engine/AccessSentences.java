@@ -1,0 +1,135 @@
+package org.chancery.features.access.engine;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.Actor;
+import org.chancery.engine.UserAccount;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.scenario.ScenarioAssertion;
+import org.chancery.engine.scenario.ScenarioDriver;
+import org.chancery.engine.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.scenario.ScenarioScript.Line;
+import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.features.access.ConsentService;
+import org.chancery.features.access.TrackerService;
+import org.chancery.features.registers.RegisterService;
+
+/** The scenario sentences about consents, requests and the applicant's tracker. Lists of fields have commas, without spaces. */
+final class AccessSentences {
+
+    private static final int CONSENT_DAYS = 30;
+    private static final String NOTHING = "nothing";
+    private static final String JUSTIFICATION = "An emergency in a scenario";
+
+    static final List<Sentence> ALL = List.of(
+            sentence("the applicant is verified as <key>", "申请人已实名认证为 <键>", true, AccessSentences::verify),
+            sentence(
+                    "the applicant lets <department> read <fields> in <register> for <purpose>",
+                    "申请人授权 <部门> 读取 <字段> 于登记簿 <登记簿> 用于 <目的>",
+                    true,
+                    (line, driver) -> consents(driver)
+                            .give(
+                                    driver.applicant(),
+                                    line.argument(2),
+                                    line.argument(3),
+                                    line.argument(0),
+                                    split(line.argument(1)),
+                                    CONSENT_DAYS)),
+            sentence(
+                    "the applicant withdraws all consents",
+                    "申请人撤回全部授权",
+                    true,
+                    (line, driver) -> consents(driver)
+                            .list(driver.applicant())
+                            .forEach(consent -> consents(driver).withdraw(driver.applicant(), consent.id()))),
+            sentence(
+                    "<group> asks <register> for <fields> of <key> for <purpose> and gets <fields>",
+                    "<部门> 向登记簿 <登记簿> 查询 <字段> 键 <键> 用于 <目的> 得到 <字段>",
+                    true,
+                    (line, driver) -> request(line, driver, "")),
+            sentence(
+                    "<group> urgently asks <register> for <fields> of <key> for <purpose> and gets <fields>",
+                    "<部门> 紧急向登记簿 <登记簿> 查询 <字段> 键 <键> 用于 <目的> 得到 <字段>",
+                    true,
+                    AccessSentences::requestUrgently),
+            sentence(
+                    "the tracker shows <kind> of <fields> by <department>",
+                    "使用记录显示 <类型> 字段 <字段> 部门 <部门>",
+                    false,
+                    AccessSentences::assertTracked));
+
+    private AccessSentences() {}
+
+    private static Sentence sentence(
+            String english, String chinese, boolean isAction, BiConsumer<Line, ScenarioDriver> step) {
+        return new Sentence(
+                new SentenceWording(english, chinese), isAction, (line, run) -> step.accept(line, run.driver()));
+    }
+
+    /** A scenario's people have no accounts, so this creates one that cannot sign in. */
+    private static void verify(Line line, ScenarioDriver driver) {
+        AccountService accounts = driver.environment().service(AccountService.class);
+        Actor applicant = driver.applicant();
+        if (accounts.findByPersonId(applicant.personId()).isEmpty()) {
+            accounts.provision(
+                    List.of(UserAccount.of(applicant, applicant.personId(), Map.of("und", "Applicant"), "")));
+        }
+        accounts.verifyIdentity(
+                driver.environment().actors().apply("amr"),
+                accounts.findByPersonId(applicant.personId()).orElseThrow().username(),
+                line.argument(0));
+    }
+
+    private static void request(Line line, ScenarioDriver driver, String justification) {
+        Set<String> asked = split(line.argument(2));
+        RegisterService.Answer answer = driver.environment()
+                .service(RegisterService.class)
+                .request(
+                        driver.environment().actors().apply(line.argument(0)),
+                        line.argument(1),
+                        line.argument(3),
+                        asked,
+                        line.argument(4),
+                        justification);
+        ScenarioAssertion.assertEqual(
+                split(line.argument(5)), new TreeSet<>(answer.values().keySet()));
+    }
+
+    /** Continues with the review case, if the read has opened one. */
+    private static void requestUrgently(Line line, ScenarioDriver driver) {
+        Supplier<List<String>> reviews = () -> driver.environment()
+                .transactions()
+                .run(connection -> Jdbc.strings(
+                        connection, "select NUMBER_ from CH_CASE where SERVICE_ = ?", TrackerService.REVIEW));
+        List<String> before = reviews.get();
+        request(line, driver, JUSTIFICATION);
+        reviews.get().stream().filter(number -> !before.contains(number)).forEach(driver::addCase);
+    }
+
+    private static void assertTracked(Line line, ScenarioDriver driver) {
+        String expected = List.of(line.argument(0), split(line.argument(1)), line.argument(2))
+                .toString();
+        List<String> found = driver.environment().service(TrackerService.class).list(driver.applicant()).stream()
+                .map(entry -> List.of(entry.kind(), new TreeSet<>(entry.fields()), entry.department())
+                        .toString())
+                .toList();
+        ScenarioAssertion.assertEqual(expected, found.contains(expected) ? expected : found);
+    }
+
+    private static Set<String> split(String fields) {
+        return Stream.of(fields.split(","))
+                .filter(field -> !field.equals(NOTHING))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static ConsentService consents(ScenarioDriver driver) {
+        return driver.environment().service(ConsentService.class);
+    }
+}

@@ -1,0 +1,46 @@
+package org.chancery.features.access.engine;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.List;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.access.ConsentService.Consent;
+
+/** Accesses one identity number's rows in {@code CH_CONSENT}, within one transaction. Writers must also append to its log. */
+record ConsentRepository(Connection connection, AccessLog log) {
+
+    /** @param giver the person id of the account that gave it */
+    record Stored(Consent consent, String giver) {}
+
+    List<Stored> findActive(Instant now) {
+        return Jdbc.query(
+                connection,
+                "select ID_, CIPHERTEXT_ from CH_CONSENT where LOG_ = ? and UNTIL_ > ? order by UNTIL_, ID_",
+                row -> log.decrypt(row.getString(1), row.getString(2), Stored.class),
+                log.name(),
+                now);
+    }
+
+    boolean isActive(String id, Instant now) {
+        return Jdbc.exists(
+                connection, "select 1 from CH_CONSENT where LOG_ = ? and ID_ = ? and UNTIL_ > ?", log.name(), id, now);
+    }
+
+    /** Also deletes the expired consents. */
+    void insert(Stored stored, Instant now) {
+        Jdbc.strings(connection, "select ID_ from CH_CONSENT where LOG_ = ? and UNTIL_ <= ?", log.name(), now)
+                .forEach(this::delete);
+        Consent consent = stored.consent();
+        Jdbc.update(
+                connection,
+                "insert into CH_CONSENT (LOG_, ID_, UNTIL_, CIPHERTEXT_) values (?, ?, ?, ?)",
+                log.name(),
+                consent.id(),
+                consent.until(),
+                log.encrypt(consent.id(), stored));
+    }
+
+    void delete(String id) {
+        Jdbc.update(connection, "delete from CH_CONSENT where LOG_ = ? and ID_ = ?", log.name(), id);
+    }
+}

@@ -1,0 +1,167 @@
+package org.chancery.features.access.engine;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.authorization.WriteRateLimiter;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.features.access.ConsentService;
+import org.chancery.features.access.TrackerEntry;
+import org.chancery.features.access.TrackerEntry.Kind;
+import org.chancery.features.access.TrackerService;
+import org.chancery.features.access.engine.AccessLogService.LogId;
+import org.chancery.features.registers.engine.RegisterReader;
+
+/** Keeps the consents of the main shard. */
+record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) implements ConsentService {
+
+    DefaultConsentService(AccessContext context) {
+        this(context, new WriteRateLimiter(context.module().clock(), MAX_CONSENTS, "access.rate-limited"));
+    }
+
+    @Override
+    public List<Purpose> listPurposes(Actor actor) {
+        return context.readMain(connection -> findPurposes(connection)
+                .filter(purpose ->
+                        actor.hasRole(Role.APPLICANT) || purpose.department().equals(actor.organisation()))
+                .toList());
+    }
+
+    private static Stream<Purpose> findPurposes(Connection connection) {
+        return new PolicyRepository(connection)
+                .findAll().stream()
+                        .flatMap(policy -> policy.purposes().entrySet().stream()
+                                .flatMap(purpose -> purpose.getValue().departments().stream()
+                                        .map(department -> new Purpose(
+                                                policy.register(),
+                                                purpose.getKey(),
+                                                department,
+                                                purpose.getValue().legalBasis(),
+                                                purpose.getValue().fields(),
+                                                policy.sensitive(),
+                                                new RegisterReader(connection).findDefinitionId(policy.register())))));
+    }
+
+    @Override
+    public List<Consent> list(Actor actor) {
+        return context.findIdentifier(actor.personId())
+                .map(context.keys()::ofIdentifier)
+                .map(log -> context.readMain(connection -> findActive(connection, log)))
+                .orElse(List.of());
+    }
+
+    /** Includes those of an earlier account with the same number, so that they can be withdrawn. */
+    private List<Consent> findActive(Connection connection, LogId id) {
+        return context.keys().find(id).stream()
+                .flatMap(log -> new ConsentRepository(connection, log).findActive(context.now()).stream())
+                .map(ConsentRepository.Stored::consent)
+                .toList();
+    }
+
+    @Override
+    public String give(Actor actor, String register, String purpose, String department, Set<String> fields, int days) {
+        LogId log = requireLog(actor);
+        if (days < 1 || days > MAX_DAYS) {
+            throw new InvalidInput("days", "access.consent-days", Map.of("max", MAX_DAYS));
+        }
+        limiter.acquire(actor.personId(), 1); // a withdrawal is never limited
+        UUID record = CommandIdContext.nextOrRandom();
+        String id = RecordId.format(record);
+        CommandIdContext.runWith(
+                record,
+                () -> write(connection -> {
+                    Purpose declared = findPurposes(connection)
+                            .filter(found -> List.of(found.register(), found.name(), found.department())
+                                    .equals(List.of(register, purpose, department)))
+                            .findFirst()
+                            .orElseThrow(() -> new InvalidInput("purpose", "access.consent-purpose", Map.of()));
+                    if (fields.isEmpty() || !declared.fields().containsAll(fields)) {
+                        throw new InvalidInput("fields", "access.consent-fields", Map.of());
+                    }
+                    if (fields.size() > 1 && !Collections.disjoint(fields, declared.sensitive())) {
+                        throw new InvalidInput("fields", "access.consent-separate", Map.of());
+                    }
+                    Instant now = context.now();
+                    if (findActive(connection, log).size() >= MAX_CONSENTS) {
+                        throw new NotPermitted("access.consent-limit", Map.of("max", MAX_CONSENTS));
+                    }
+                    Consent consent = new Consent(
+                            id,
+                            register,
+                            purpose,
+                            department,
+                            declared.fields().stream().filter(fields::contains).toList(),
+                            now.plus(Duration.ofDays(days)),
+                            declared.definitionId());
+                    append(connection, actor, log, consent, Kind.CONSENT_GIVEN);
+                    consents(connection, log).insert(new ConsentRepository.Stored(consent, actor.personId()), now);
+                }));
+        return id;
+    }
+
+    @Override
+    public void withdraw(Actor actor, String id) {
+        LogId log = requireLog(actor);
+        write(connection -> {
+            Consent consent = findActive(connection, log).stream()
+                    .filter(found -> found.id().equals(id))
+                    .findFirst()
+                    .orElseThrow(() -> new AlreadyDone("access.consent-gone", Map.of()));
+            append(connection, actor, log, consent, Kind.CONSENT_WITHDRAWN);
+            consents(connection, log).delete(id);
+        });
+    }
+
+    /** The record names no actor, because its entry would then be linked to a person. The entry itself names them. */
+    private boolean write(Consumer<Connection> change) {
+        return ActorContext.runAsEngine(() -> context.module().transactions().runWithRetry(connection -> {
+            change.accept(connection);
+            return true;
+        }));
+    }
+
+    private void append(Connection connection, Actor actor, LogId log, Consent consent, Kind kind) {
+        var entry = new TrackerEntry(
+                EntryCodec.newId(),
+                context.now(),
+                kind,
+                consent.department(),
+                "",
+                consent.register(),
+                consent.fields(),
+                consent.purpose(),
+                List.of(),
+                "",
+                "",
+                List.of(consent.definitionId()));
+        var details = new TrackerService.Details(entry, actor.personId(), "", consent.id(), "");
+        new AccessLogRepository(connection, context.keys())
+                .append(List.of(new AccessLogService.PendingEntry(log, details, List.of())), context.now());
+    }
+
+    private LogId requireLog(Actor actor) {
+        return context.findIdentifier(actor.personId())
+                .map(context.keys()::ofIdentifier)
+                .orElseThrow(() -> new NotPermitted("access.unverified", Map.of()));
+    }
+
+    private ConsentRepository consents(Connection connection, LogId id) {
+        return new ConsentRepository(
+                connection, context.keys().find(id).orElseThrow(() -> new EngineException.NotCurrent(null)));
+    }
+}

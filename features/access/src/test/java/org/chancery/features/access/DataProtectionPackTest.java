@@ -1,0 +1,66 @@
+package org.chancery.features.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.workbench.OfflineWorkbench;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
+import org.chancery.rules.LegalClock;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the shipped pack, and checks faulty copies of its policy. */
+class DataProtectionPackTest {
+
+    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
+    private static final LegalClock LEGAL = LegalClock.china();
+    private static final ModelFiles PACK = ShippedPacks.files("data-protection");
+
+    @AutoClose
+    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
+            CLOCK, ShippedPacks.bundlesFor("access", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
+
+    @Test
+    void scenariosPassWithAWitnessAndReachEveryStep() {
+        assertThat(WORKBENCH.check(PACK).errors()).isEmpty();
+        ScenarioService.Report report = WORKBENCH.test(PACK, Locale.ENGLISH, result -> {});
+
+        assertThat(report.results())
+                .isNotEmpty()
+                .allSatisfy(
+                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
+        assertThat(report.reachable().parts())
+                .filteredOn(part -> !report.reached().parts().contains(part))
+                .as("only the rows of a policy leave no trace")
+                .extracting(part -> part.id())
+                .containsExactlyInAnyOrder("custodian", "consented", "emergency", "otherwise");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            health-summaries.access     | "register": "health-summaries" | "register": "companies" | access.target
+            health-summaries.access     | "register": "health-summaries" | "service": "est"        | access.rule
+            health-summaries.access     | "sensitive"                    | "sensitiv"              | access.rule
+            health-summaries.access     | ["psychiatry"]                 | ["psychology"]          | access.field
+            health-summaries.access     | ["hospital"]                   | []                      | access.rule
+            health-summaries.access     | health-summaries-policy        | other                   | access.decision
+            health-summaries-policy.dmn | hitPolicy="FIRST"              | hitPolicy="COLLECT"     | access.decision
+            health-summaries-policy.dmn | <text>consent<                 | <text>agreed<           | access.input
+            """)
+    void deploymentRefusesAPolicyThatCouldNotBeApplied(String file, String right, String wrong, String code) {
+        ModelFiles faulty = PACK.with(Map.of(file, PACK.texts().get(file).replace(right, wrong)));
+
+        assertThat(WORKBENCH.check(faulty).errors()).extracting(Finding::code).contains(code);
+    }
+}

@@ -1,0 +1,2 @@
+/** Benchmarks of data sharing. */
+package org.chancery.perf.exchange;
