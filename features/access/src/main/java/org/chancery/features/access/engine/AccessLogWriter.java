@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -35,7 +36,11 @@ final class AccessLogWriter {
 
     private final AccessContext context;
     private final Queue<QueuedRead> queue = new ConcurrentLinkedQueue<>();
-    private final Lock sending = new ReentrantLock();
+    private final Lock lock = new ReentrantLock();
+    private final Condition sent = lock.newCondition();
+
+    /** Whether a caller is sending a batch. Guarded by the lock. */
+    private boolean sending;
 
     /** When each recent read was recorded, by the hash of its entries. */
     private final Map<String, Instant> recorded = new ConcurrentHashMap<>();
@@ -101,20 +106,44 @@ final class AccessLogWriter {
                         .toList())));
     }
 
-    /** Whoever holds the lock sends what has queued up, including other callers' reads. */
+    /** One caller at a time sends what has queued up, including the others' reads. */
     private void sendUntilDone(QueuedRead read) {
-        while (!read.accepted().isDone()) {
-            sending.lock();
+        while (awaitTurn(read)) {
             try {
-                if (!read.accepted().isDone()) {
-                    send(Stream.generate(queue::poll)
-                            .limit(MAX_READS_PER_RECORD)
-                            .takeWhile(Objects::nonNull)
-                            .toList());
-                }
+                send(Stream.generate(queue::poll)
+                        .limit(MAX_READS_PER_RECORD)
+                        .takeWhile(Objects::nonNull)
+                        .toList());
             } finally {
-                sending.unlock();
+                endTurn();
             }
+        }
+    }
+
+    /** Returns false as soon as the read is done, so that its caller does not also wait for the next batch. */
+    private boolean awaitTurn(QueuedRead read) {
+        lock.lock();
+        try {
+            while (sending && !read.accepted().isDone()) {
+                sent.awaitUninterruptibly();
+            }
+            if (read.accepted().isDone()) {
+                return false;
+            }
+            sending = true;
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void endTurn() {
+        lock.lock();
+        try {
+            sending = false;
+            sent.signalAll();
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +39,7 @@ final class RequestEvaluator {
     private final SubjectResolver subjects;
     private final AccessPolicy policy;
     private final List<String> definitionIds = new ArrayList<>();
+    private final Map<String, List<Consent>> consents = new HashMap<>();
     private final String department;
     private final String purpose;
     private final Optional<AccessPolicy.Purpose> declared;
@@ -138,11 +140,21 @@ final class RequestEvaluator {
                 : new Outcome(field, subject, refusal, Optional.empty());
     }
 
+    private Optional<String> findConsent(String subject, String field) {
+        return consents.computeIfAbsent(subject, this::findConsents).stream()
+                .filter(consent -> consent.register().equals(request.register())
+                        && consent.purpose().equals(purpose)
+                        && consent.department().equals(department)
+                        && consent.fields().contains(field))
+                .map(Consent::id)
+                .findFirst();
+    }
+
     /**
      * A consent counts only while its giver is verified with that number. Another shard cannot order its reads with a
      * withdrawal, so there none counts.
      */
-    private Optional<String> findConsent(String subject, String field) {
+    private List<Consent> findConsents(String subject) {
         Optional<String> identifier = subjects.findIdentifier(subject);
         return identifier
                 .filter(any -> declared.isPresent() && context.module().shard().isMain())
@@ -154,12 +166,7 @@ final class RequestEvaluator {
                         .filter(identifier.get()::equalsIgnoreCase)
                         .isPresent())
                 .map(ConsentRepository.Stored::consent)
-                .filter(consent -> consent.register().equals(request.register())
-                        && consent.purpose().equals(purpose)
-                        && consent.department().equals(department)
-                        && consent.fields().contains(field))
-                .map(Consent::id)
-                .findFirst();
+                .toList();
     }
 
     /**
