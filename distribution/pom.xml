@@ -63,6 +63,11 @@
       <artifactId>access</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>exchange</artifactId>
+      <version>${project.version}</version>
+    </dependency>
 
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -27,6 +27,7 @@
     <module>accounts</module>
     <module>monitors</module>
     <module>access</module>
+    <module>exchange</module>
   </modules>
 
   <dependencies>

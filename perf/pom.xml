@@ -125,6 +125,17 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>exchange</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- It reads the shipped packs. -->
       <groupId>org.chancery</groupId>
       <artifactId>twin-console</artifactId>

@@ -81,6 +81,11 @@ public final class ServiceTaskContext implements ServiceTaskHandler.Context {
         return ((ExecutionEntity) execution).getProcessDefinition().getKey();
     }
 
+    /** Returns the version of the process that contains the task. */
+    public String definitionId() {
+        return execution.getProcessDefinitionId();
+    }
+
     public String elementId() {
         return execution.getCurrentActivityId();
     }
@@ -132,17 +137,22 @@ public final class ServiceTaskContext implements ServiceTaskHandler.Context {
      * @param otherwise returned if none does, to reject the whole command
      */
     public RuntimeException error(String code, EngineException otherwise) {
-        for (ExecutionEntity at = (ExecutionEntity) execution;
+        return isCaught((ExecutionEntity) execution, code) ? new BpmnError(code) : otherwise;
+    }
+
+    /** Returns whether an event around the execution, or around one of its callers, catches the BPMN error. */
+    public static boolean isCaught(ExecutionEntity execution, String code) {
+        for (ExecutionEntity at = execution;
                 at != null;
                 at = at.getProcessInstance().getSuperExecution()) {
             for (ScopeImpl scope = at.getActivity(); scope != null; scope = scope.getFlowScope()) {
                 if (scope.getProperties().get(BpmnProperties.ERROR_EVENT_DEFINITIONS).stream()
                         .anyMatch(event -> event.catchesError(code))) {
-                    return new BpmnError(code);
+                    return true;
                 }
             }
         }
-        return otherwise;
+        return false;
     }
 
     @Override

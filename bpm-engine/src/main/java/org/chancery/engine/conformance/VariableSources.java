@@ -11,7 +11,7 @@ import org.operaton.bpm.model.xml.instance.DomElement;
  * Where the variables of a process may come from, besides forms and the handlers of its steps.
  *
  * @param computed the variables that mappings and decisions set
- * @param supplied the variables that workers, messages, errors, escalations and the legal clock may set
+ * @param supplied the variables that workers, waiting steps, messages, errors, escalations and the legal clock may set
  * @param hasListeners whether a handler, which may set any variable, also runs between steps
  */
 record VariableSources(Set<String> computed, Set<String> supplied, boolean hasListeners) {
@@ -28,8 +28,9 @@ record VariableSources(Set<String> computed, Set<String> supplied, boolean hasLi
         ModelDom.walk(process).forEach(element -> {
             Stream.of("errorCodeVariable", "errorMessageVariable", "escalationCodeVariable")
                     .forEach(name -> supplied.add(ModelDom.extension(element, name)));
-            if (ModelDom.attribute(element, "name").matches("workerResults|messageFields")) {
-                supplied.addAll(List.of(ModelDom.attribute(element, "value").split("[,\\s]+")));
+            if (ModelDom.attribute(element, "name").matches("workerResults|messageFields|responseValues")) {
+                String targets = ModelDom.attribute(element, "value").replaceAll("=[^,]*", "");
+                supplied.addAll(List.of(targets.split("[,\\s]+")));
             }
         });
         return new VariableSources(

@@ -40,6 +40,8 @@ public record DataRequest(
         /** The list from which a data officer chooses whom to erase. */
         ERASURE,
         WORKER,
+        /** A step sends fields to another system. */
+        CONNECTOR,
         /** A payment order. */
         BANK,
         /** A step of a case reads a register. */

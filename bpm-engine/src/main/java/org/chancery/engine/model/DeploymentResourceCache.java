@@ -248,4 +248,9 @@ public final class DeploymentResourceCache {
                 .distinct()
                 .map(key -> form(definitionId, key));
     }
+
+    /** Returns a file that was deployed together with the process version. */
+    public Optional<String> findFile(String definitionId, String file) {
+        return text(repository.getProcessDefinition(definitionId).getDeploymentId(), file);
+    }
 }

@@ -90,7 +90,7 @@ public final class ScenarioValueCodec {
     }
 
     /** Converts values to a form submission. Only booleans need conversion; the engine accepts the rest as text. */
-    static Map<String, Object> toFormValues(List<FormField> fields, Map<?, ?> values) {
+    public static Map<String, Object> toFormValues(List<FormField> fields, Map<?, ?> values) {
         Map<String, Object> sent = new LinkedHashMap<>();
         values.forEach((key, value) ->
                 sent.put(key.toString(), value instanceof JsonLiteral literal ? literal.value() : value));

@@ -1,10 +1,13 @@
 package org.chancery.engine.template;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.form.FormSchema;
@@ -19,6 +22,9 @@ public record TemplateProperties(Function<String, Optional<String>> values, Supp
 
     public static final String CODE = "[A-Za-z][\\w-]{0,39}";
     public static final String VARIABLE = "[A-Za-z]\\w{0,63}";
+
+    /** The bound of a property that {@link #getMappings} parses. */
+    public static final String MAPPINGS = "(?s).{1,4000}";
 
     /** A number of days and their {@linkplain SlaPolicy.Kind kind}, by default working days. */
     public static final String PERIOD = "[1-9]\\d{0,2}( (working|calendar|rolled))?";
@@ -42,12 +48,29 @@ public record TemplateProperties(Function<String, Optional<String>> values, Supp
     /** Returns the name of a variable that the task sets, and rejects those that belong to the engine. */
     public String getTarget(Property property) {
         String name = get(property);
-        require(
-                property,
-                !FormSchema.RESERVED.contains(name)
-                        && !Set.of(SlaPolicy.PROMISED_DUE, SlaPolicy.STATUTORY_DUE)
-                                .contains(name));
+        require(property, !isReserved(name));
         return name;
+    }
+
+    /** Parses {@code target=source, name} into sources by target. Rejects targets that belong to the engine. */
+    public Map<String, String> getMappings(Property property) {
+        Map<String, String> sources = new HashMap<>();
+        for (String mapping : find(property).map(text -> text.split(",")).orElse(new String[0])) {
+            List<String> names =
+                    Stream.of(mapping.split("=", 2)).map(String::strip).toList();
+            require(
+                    property,
+                    names.stream().allMatch(name -> name.matches(VARIABLE))
+                            && !isReserved(names.getFirst())
+                            && sources.put(names.getFirst(), names.getLast()) == null);
+        }
+        return Map.copyOf(sources);
+    }
+
+    private static boolean isReserved(String name) {
+        return FormSchema.RESERVED.contains(name)
+                || name.equals(SlaPolicy.PROMISED_DUE)
+                || name.equals(SlaPolicy.STATUTORY_DUE);
     }
 
     public boolean isTrue(Property property) {

@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.cases.ServiceTaskContext;
 import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
@@ -49,6 +51,21 @@ public record WaitingStep(String executionId, String caseNumber, String rootId, 
      */
     public void complete() {
         externalTask().complete(null, null);
+    }
+
+    /** Like {@link #complete()}, and first sets variables, which may be personal values. */
+    public void complete(Map<String, Object> variables) {
+        externalTask().complete(variables, null);
+    }
+
+    /** Returns whether an event of the model catches this BPMN error. */
+    public boolean isCaught(String errorCode) {
+        return ServiceTaskContext.isCaught(externalTask().getExecution(), errorCode);
+    }
+
+    /** Ends the step with a BPMN error that {@linkplain #isCaught is caught}. */
+    public void throwError(String errorCode) {
+        externalTask().bpmnError(errorCode, null, null);
     }
 
     /** Raises an incident, which blocks the step until an operator retries it. */

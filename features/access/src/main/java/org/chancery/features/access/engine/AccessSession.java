@@ -63,7 +63,8 @@ final class AccessSession implements DisclosureGate.Session {
             Map<String, String> refused = new TreeMap<>();
             outcomes.forEach(outcome -> outcome.refusal().ifPresent(reason -> refused.put(outcome.field(), reason)));
             // These get all their fields or none.
-            boolean whole = Set.of(Channel.STEP, Channel.LOAD).contains(request.channel());
+            boolean whole =
+                    Set.of(Channel.STEP, Channel.CONNECTOR, Channel.LOAD).contains(request.channel());
             Optional<String> any =
                     refused.values().stream().filter(reason -> whole).findFirst();
             outcomes.forEach(outcome -> evaluator

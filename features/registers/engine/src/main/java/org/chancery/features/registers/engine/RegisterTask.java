@@ -8,17 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.TemplateDescriptor;
 import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.cases.ServiceTaskContext;
 import org.chancery.engine.expression.StaticType;
-import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.engine.template.TemplateTask;
+import org.operaton.bpm.engine.impl.context.Context;
 
 /**
  * A task that reads, writes or holds an entry. See {@code docs/reference/registers.md}.
@@ -45,13 +43,11 @@ record RegisterTask(
         Optional<String> party)
         implements TemplateTask {
 
-    private static final String MAPPINGS = "(?s).{1,4000}";
-
     private static final Property REGISTER =
             Property.required("registerName", TemplateProperties.CODE).withChoices(".register");
     private static final Property KEY = Property.required("entryKey", TemplateProperties.VARIABLE);
-    private static final Property VALUES = Property.optional("entryValues", MAPPINGS);
-    private static final Property PERSONAL = Property.optional("personalValues", MAPPINGS);
+    private static final Property VALUES = Property.optional("entryValues", TemplateProperties.MAPPINGS);
+    private static final Property PERSONAL = Property.optional("personalValues", TemplateProperties.MAPPINGS);
     private static final Property VALID_ON = Property.optional("validOn", TemplateProperties.VARIABLE);
     private static final Property VALID_FROM = Property.optional("validFrom", TemplateProperties.VARIABLE);
     private static final Property LOCK =
@@ -79,31 +75,13 @@ record RegisterTask(
                         operation,
                         task.get(REGISTER),
                         task.get(KEY),
-                        parseMappings(task, VALUES),
-                        parseMappings(task, PERSONAL),
+                        task.getMappings(VALUES),
+                        task.getMappings(PERSONAL),
                         task.find(VALID_ON).or(() -> task.find(VALID_FROM)),
                         !task.find(LOCK).equals(Optional.of("false")),
                         task.find(FOUND_IN).map(name -> task.getTarget(FOUND_IN)),
                         task.find(DOCUMENT),
                         task.find(ISSUE_TO)));
-    }
-
-    /** Parses {@code target=source, name}. */
-    private static Map<String, String> parseMappings(TemplateProperties task, Property property) {
-        Map<String, String> sources = new TreeMap<>();
-        for (String mapping : task.find(property).map(text -> text.split(",")).orElse(new String[0])) {
-            List<String> names =
-                    Stream.of(mapping.split("=", 2)).map(String::strip).toList();
-            String target = names.getFirst();
-            task.require(
-                    property,
-                    names.stream().allMatch(name -> name.matches(TemplateProperties.VARIABLE))
-                            && !FormSchema.RESERVED.contains(target)
-                            && !Set.of(SlaPolicy.PROMISED_DUE, SlaPolicy.STATUTORY_DUE)
-                                    .contains(target)
-                            && sources.put(target, names.getLast()) == null);
-        }
-        return Map.copyOf(sources);
     }
 
     @Override

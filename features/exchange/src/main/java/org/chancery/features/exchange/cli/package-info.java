@@ -1,0 +1,2 @@
+/** Imports connectors from OpenAPI descriptions. */
+package org.chancery.features.exchange.cli;

@@ -1,0 +1,2 @@
+/** Declares the events of exchanges to witnesses. */
+package org.chancery.features.exchange.conformance;

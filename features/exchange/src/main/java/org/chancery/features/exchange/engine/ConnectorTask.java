@@ -1,0 +1,194 @@
+package org.chancery.features.exchange.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
+import org.chancery.engine.cases.ServiceTaskContext;
+import org.chancery.engine.disclosure.DataRequest;
+import org.chancery.engine.expression.StaticType;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.template.TemplateTask;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.exchange.Exchange;
+import org.chancery.features.exchange.Exchange.Direction;
+import org.chancery.features.exchange.Exchange.State;
+import org.operaton.bpm.engine.impl.context.Context;
+
+/**
+ * Commits a request with its step. {@link CallDispatcher} sends it and ends the step.
+ *
+ * @param request variables by field
+ * @param response public fields by variable
+ * @param personalResponse fields by personal variable
+ */
+record ConnectorTask(
+        String connector,
+        Map<String, String> request,
+        Map<String, String> response,
+        Map<String, String> personalResponse)
+        implements TemplateTask {
+
+    private static final int RANDOM_BYTES = 16;
+    private static final Property CONNECTOR =
+            Property.required("connectorName", TemplateProperties.CODE).withChoices(Connector.SUFFIX);
+    private static final Property REQUEST = Property.optional("requestValues", TemplateProperties.MAPPINGS);
+    private static final Property RESPONSE = Property.optional("responseValues", TemplateProperties.MAPPINGS);
+    private static final Property PERSONAL = Property.optional("personalResponseValues", TemplateProperties.MAPPINGS);
+
+    static final TaskTemplate TEMPLATE = new TaskTemplate(
+            "callConnector",
+            TemplateDescriptor.Shape.SERVICE_TASK,
+            List.of(CONNECTOR, REQUEST, RESPONSE, PERSONAL),
+            task -> {
+                task.require(
+                        PERSONAL,
+                        Collections.disjoint(
+                                task.getMappings(RESPONSE).keySet(),
+                                task.getMappings(PERSONAL).keySet()));
+                task.require(
+                        REQUEST, !task.getMappings(REQUEST).containsValue("applicant")); // it would link their cases
+                return new ConnectorTask(
+                        task.get(CONNECTOR),
+                        task.getMappings(REQUEST),
+                        task.getMappings(RESPONSE),
+                        task.getMappings(PERSONAL));
+            },
+            true);
+
+    /** Returns the connector as it was deployed with the process, so a release does not change a running case. */
+    Connector findConnector(DefaultModelService models, String definitionId) {
+        return Connector.parse(models.files()
+                .findFile(definitionId, connector + Connector.SUFFIX)
+                .orElseThrow());
+    }
+
+    @Override
+    public void run(Context handlerContext) {
+        ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
+        if (!context.shard().isMain()) {
+            throw new NotPermitted("exchange.main-shard", Map.of("name", context.processKey()));
+        }
+        Connector declared = findConnector(context.shard().replicas().main().models(), context.definitionId());
+        Map<String, Object> values = new HashMap<>();
+        Map<String, Set<String>> personal = new HashMap<>();
+        request.forEach((field, variable) -> {
+            values.put(field, context.readProtected(variable));
+            if (values.get(field) instanceof PersonalValue secret) {
+                values.put(field, secret.value());
+                personal.put(variable, secret.subjects());
+            }
+        });
+        JsonNode message;
+        try {
+            message = declared.toMessage(
+                    values, new FormInputValidator(context.config().checks()));
+        } catch (InvalidInput invalid) { // not rethrown, because the user would take it for a problem in their own form
+            throw context.error(
+                    "invalid",
+                    new NotPermitted(
+                            "connector.request",
+                            Map.of("name", invalid.problems().getFirst().field())));
+        }
+        CaseEntity caseEntity = new CaseRepository(context.connection())
+                .findByNumber(context.caseNumber())
+                .orElseThrow();
+        DataRequest disclosure = DataRequest.ofCase(
+                new DataRequest.Reader("", declared.endpoint()), DataRequest.Channel.CONNECTOR, caseEntity, personal);
+        if (!context.shard()
+                .disclosures()
+                .discloseToStep(context.connection(), disclosure)
+                .isEmpty()) {
+            throw context.error("denied", new NotPermitted("connector.denied", Map.of()));
+        }
+        Set<String> subjects = personal.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        boolean getsPersonal = !personalResponse.isEmpty()
+                || declared.response().fields().stream().anyMatch(FormField::personal);
+        enqueue(
+                context,
+                declared,
+                message,
+                subjects.isEmpty() && getsPersonal
+                        ? Set.of(CaseSubjectIds.of(caseEntity).applicant())
+                        : subjects);
+    }
+
+    private void enqueue(ServiceTaskContext context, Connector declared, JsonNode message, Set<String> subjects) {
+        String id = ExchangeRepository.idPrefix(LocalDate.ofInstant(context.now(), ZoneOffset.UTC)) + random();
+        String salt = random();
+        Exchange exchange = new Exchange(
+                id,
+                Direction.OUTBOUND,
+                declared.operation(),
+                State.WAITING,
+                context.now().toEpochMilli(),
+                ExchangeContent.commit(salt, message),
+                "");
+        new ExchangeRepository(context.connection(), declared.endpoint())
+                .insert(new ExchangeRepository.Row(
+                        exchange,
+                        "",
+                        JsonCodec.write(new ExchangeRepository.Call(
+                                context.caseNumber(), context.executionId(), context.definitionId(), this)),
+                        new ExchangeContent(salt, message, null).encrypt(context.keys(), id, subjects)));
+        context.transitions()
+                .add(ExchangeReceipts.describe(
+                        context.transitions().newTransition(ExchangeReceipts.REQUESTED),
+                        declared.endpoint(),
+                        exchange));
+    }
+
+    private static String random() {
+        return HexFormat.of().formatHex(AesGcm.randomBytes(RANDOM_BYTES));
+    }
+
+    /** Returns the variables that a response sets. */
+    Map<String, Object> toVariables(Map<String, Object> values, Set<String> subjects) {
+        Map<String, Object> variables = new TreeMap<>();
+        response.forEach((variable, field) -> variables.put(variable, CaseValues.normalize(values.get(field))));
+        personalResponse.forEach((variable, field) -> variables.put(
+                variable, new PersonalValue(CaseValues.normalize(values.get(field)), subjects, Set.of())));
+        return variables;
+    }
+
+    @Override
+    public Set<String> personalInputs() {
+        return Set.copyOf(request.values());
+    }
+
+    @Override
+    public Map<String, StaticType> outputs() {
+        return response.keySet().stream().collect(Collectors.toMap(name -> name, name -> StaticType.ANY));
+    }
+
+    @Override
+    public Set<String> personalOutputs() {
+        return personalResponse.keySet();
+    }
+
+    @Override
+    public boolean throwsErrors() {
+        return true;
+    }
+}

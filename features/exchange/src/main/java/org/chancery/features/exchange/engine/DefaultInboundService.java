@@ -1,0 +1,204 @@
+package org.chancery.features.exchange.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.admin.ServiceSuspensionRepository;
+import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.exchange.Exchange;
+import org.chancery.features.exchange.Exchange.Direction;
+import org.chancery.features.exchange.Exchange.State;
+import org.chancery.features.exchange.OfferService;
+import org.operaton.bpm.engine.RuntimeService;
+import org.operaton.bpm.engine.runtime.EventSubscription;
+import org.operaton.bpm.engine.runtime.ProcessInstance;
+
+/** Opens a case, delivers a message or stores a batch in the same record that marks the request as served. */
+record DefaultInboundService(ModuleContext context) implements InboundService {
+
+    /** The private value of a record that holds a feed's batch. */
+    static final String BATCH = "facts.batch";
+
+    private static final Actor OFFICE = new Actor(Actor.NO_APPLICANT, "", Set.of(), Set.of());
+
+    @Override
+    public Entry serve(Actor caller, Submission submission) {
+        UUID record = CommandIdContext.nextOrRandom();
+        return CommandIdContext.runWith(
+                record,
+                () -> ActorContext.runAs(
+                        caller,
+                        () -> context.transactions()
+                                .runWithRetry(connection -> new ExchangeRepository(connection, submission.endpoint())
+                                        .find(submission.exchange().id(), Direction.INBOUND)
+                                        .map(row -> new Entry(
+                                                row.exchange(),
+                                                row.served().record(),
+                                                row.served().result()))
+                                        .orElseGet(() -> insert(connection, submission, RecordId.format(record))))));
+    }
+
+    private Entry insert(Connection connection, Submission submission, String record) {
+        Exchange exchange = submission.exchange();
+        Instant now = context.clock().instant();
+        BusinessTransition event = new BusinessTransition(ExchangeReceipts.SERVED, now);
+        State state = exchange.state();
+        String response = exchange.response();
+        Map<String, Object> result = Map.of();
+        if (state == State.WAITING) {
+            Optional<Map<String, Object>> executed = execute(connection, submission, event, record);
+            state = executed.isPresent() ? State.ANSWERED : State.ABSENT;
+            result = executed.orElse(Map.of());
+            response = submission.salt().isEmpty()
+                    ? ""
+                    : ExchangeContent.commit(submission.salt(), CallResult.toMessage(state.code(), result));
+        }
+        Exchange served = new Exchange(
+                exchange.id(),
+                Direction.INBOUND,
+                exchange.operation(),
+                state,
+                now.toEpochMilli(),
+                exchange.request(),
+                response);
+        new ExchangeRepository(connection, submission.endpoint())
+                .insert(new ExchangeRepository.Row(
+                        served,
+                        submission.peerReceipt(),
+                        JsonCodec.write(new ExchangeRepository.Served(record, result)),
+                        ""));
+        Exchange shown = submission.published()
+                ? served
+                : new Exchange(served.id(), Direction.INBOUND, served.operation(), state, served.at(), "", "");
+        CaseEventRecorder.annotate(connection, ExchangeReceipts.describe(event, submission.endpoint(), shown));
+        return new Entry(served, record, result);
+    }
+
+    /** Returns the response's values; empty if no case waits for the message. */
+    private Optional<Map<String, Object>> execute(
+            Connection connection, Submission submission, BusinessTransition event, String record) {
+        Offer offer = Offer.parse(new CatalogueRepository(connection)
+                .requireOffer(submission.exchange().operation())
+                .file());
+        JsonNode values = JsonCodec.parse(submission.request().body()).path("values");
+        return switch (offer.operation()) {
+            case Offer.Opening(String service) ->
+                Optional.of(
+                        Map.of(Offer.CASE, open(connection, service, offer.form(), validate(offer, values), record)));
+            case Offer.Delivery(String message) ->
+                deliver(connection, offer, message, validate(offer, values)) ? Optional.of(Map.of()) : Optional.empty();
+            case Offer.Feed feed -> {
+                List<Map<String, Object>> rows = validateRows(offer, values);
+                String hash = FeedRepository.sha256(submission.request().body());
+                new FeedRepository(connection, offer.name())
+                        .add(feed, rows, hash, context.clock().instant(), record);
+                event.with("rows", rows.size())
+                        .withPrivateValue(BATCH, JsonCodec.JSON.convertValue(submission.request(), Map.class));
+                yield Optional.of(Map.of(Offer.ROWS, rows.size()));
+            }
+            case Offer.Read replaced -> throw new EngineException.NotCurrent(null);
+        };
+    }
+
+    private Map<String, Object> validate(Offer offer, JsonNode values) {
+        return new FormInputValidator(context.config().checks()).validate(offer.form(), toMap(values));
+    }
+
+    /** @throws InvalidInput unless it is an object */
+    static Map<String, Object> toMap(JsonNode values) {
+        if (!values.isObject()) {
+            throw new InvalidInput("values", "offer.malformed", Map.of());
+        }
+        Map<String, Object> map = new HashMap<>();
+        values.forEachEntry((key, value) -> map.put(key, JsonCodec.JSON.convertValue(value, Object.class)));
+        return map;
+    }
+
+    private List<Map<String, Object>> validateRows(Offer offer, JsonNode values) {
+        JsonNode rows = values.path(Offer.ROWS);
+        if (!rows.isArray() || rows.isEmpty() || rows.size() > OfferService.MAX_ROWS || values.size() > 1) {
+            throw new InvalidInput(Offer.ROWS, "offer.rows", Map.of("max", OfferService.MAX_ROWS));
+        }
+        List<Map<String, Object>> valid = new ArrayList<>();
+        try {
+            rows.forEach(row -> valid.add(validate(offer, row)));
+        } catch (InvalidInput invalid) {
+            InvalidInput.Problem first = invalid.problems().getFirst();
+            throw new InvalidInput("rows[" + valid.size() + "]." + first.field(), first.code(), first.details());
+        }
+        return valid;
+    }
+
+    private String open(
+            Connection connection, String service, FormSchema form, Map<String, Object> values, String record) {
+        ServiceSuspensionRepository.requireNotSuspended(context.shard(), context.transactions(), service);
+        return context.cases()
+                .starter()
+                .prepareOpening(
+                        OFFICE,
+                        context.models().requireLatestActive(service),
+                        form,
+                        values,
+                        record,
+                        (same, number) -> {})
+                .apply(connection);
+    }
+
+    /** Reaches only processes that were deployed with this offer, and sets only the variables that their event allows. */
+    private boolean deliver(Connection connection, Offer offer, String message, Map<String, Object> values) {
+        RuntimeService runtime = context.engine().getRuntimeService();
+        DeploymentResourceCache files = context.models().files();
+        List<ProcessInstance> processes = new CaseRepository(connection)
+                .findByNumber(CaseValues.toText(values.get(Offer.CASE)))
+                .map(found -> runtime.createProcessInstanceQuery()
+                        .rootProcessInstanceId(found.rootId())
+                        .active()
+                        .list())
+                .orElse(List.of());
+        for (ProcessInstance process : processes) {
+            List<EventSubscription> waiting = runtime.createEventSubscriptionQuery()
+                    .processInstanceId(process.getId())
+                    .eventType("message")
+                    .eventName(message)
+                    .orderByCreated()
+                    .asc()
+                    .list();
+            if (!waiting.isEmpty()
+                    && files.findFile(process.getProcessDefinitionId(), offer.name() + Offer.SUFFIX)
+                            .isPresent()) {
+                Map<String, Object> variables = new HashMap<>();
+                files.process(process.getProcessDefinitionId())
+                        .messaging()
+                        .fieldsAt(waiting.getFirst().getActivityId())
+                        .forEach(name -> offer.form()
+                                .field(name)
+                                .ifPresent(field -> variables.put(
+                                        name, CaseValues.normalize(values.getOrDefault(name, field.emptyValue())))));
+                runtime.messageEventReceived(message, waiting.getFirst().getExecutionId(), variables);
+                return true;
+            }
+        }
+        return false;
+    }
+}

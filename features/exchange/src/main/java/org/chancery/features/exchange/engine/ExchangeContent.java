@@ -1,0 +1,63 @@
+package org.chancery.features.exchange.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.documents.JointKey;
+import org.chancery.engine.gate.PersonalValue;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.value.CanonicalJson;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.SubjectKeyStore;
+
+/**
+ * The messages of an outbound call, and the salt of their commitments.
+ *
+ * @param response a JSON null until one is accepted
+ */
+record ExchangeContent(String salt, JsonNode request, JsonNode response) {
+
+    /** Returns the HMAC-SHA-256 of a message's canonical JSON (RFC 8785), keyed with the salt's text, in base64url. */
+    static String commit(String salt, Object message) {
+        Object parsed = JsonCodec.read(JsonCodec.write(message), Object.class); // as the other side will read it
+        byte[] mac = Sha256.hmac(
+                salt.getBytes(StandardCharsets.UTF_8), new String(CanonicalJson.write(parsed), StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(mac);
+    }
+
+    /** Returns JSON if there are no subjects, and otherwise a padded ciphertext in base64. */
+    String encrypt(SubjectKeyStore keys, String id, Set<String> subjects) {
+        String json = JsonCodec.write(this);
+        if (subjects.isEmpty()) {
+            return json;
+        }
+        String padding =
+                " ".repeat(Math.floorMod(-json.getBytes(StandardCharsets.UTF_8).length, PersonalValue.PADDED_BYTES));
+        JointKey key = new JointKey(new CaseKeyProvider(keys).requireExisting(subjects));
+        return Base64.getEncoder()
+                .encodeToString(key.encrypt("exchange " + id, (json + padding).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Returns empty if a subject has been erased. */
+    static Optional<ExchangeContent> decrypt(SubjectKeyStore keys, String id, String stored) {
+        Optional<String> json = stored.startsWith("{")
+                ? Optional.of(stored)
+                : JointKey.decrypt(keys, "exchange " + id, Base64.getDecoder().decode(stored))
+                        .map(plain -> new String(plain, StandardCharsets.UTF_8));
+        return json.map(text -> JsonCodec.read(text, ExchangeContent.class));
+    }
+
+    static Set<String> subjectsOf(String stored) {
+        return stored.startsWith("{")
+                ? Set.of()
+                : JointKey.readSubjects(Base64.getDecoder().decode(stored));
+    }
+
+    @Override
+    public String toString() {
+        return "(personal)";
+    }
+}

@@ -1,0 +1,107 @@
+package org.chancery.features.exchange.engine;
+
+import java.sql.Connection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineServices;
+import org.chancery.engine.model.DeploymentExtension;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateExtension;
+import org.chancery.features.exchange.ConnectorService;
+import org.chancery.features.exchange.EndpointService;
+import org.chancery.features.exchange.Exchange;
+import org.chancery.features.exchange.ExchangeAuditService;
+import org.chancery.features.exchange.OfferService;
+import org.chancery.features.exchange.conformance.ExchangeConformance;
+
+/** Connects connectors, offers and endpoints to the engine. */
+public final class ExchangeModule
+        implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension {
+
+    private static final String DEMO_ROWS = ".rows.json";
+    private static final String DEMO = "demo";
+
+    @Override
+    public String id() {
+        return "exchange";
+    }
+
+    @Override
+    public void register(ModuleContext c) {
+        CallDispatcher dispatcher = new CallDispatcher(c);
+        DefaultOfferService offers = new DefaultOfferService(c);
+        c.services().register(ConnectorService.class, dispatcher);
+        c.services().register(OfferService.class, offers);
+        c.services().register(InboundService.class, new DefaultInboundService(c));
+        c.services().register(EndpointService.class, new DefaultEndpointService(c));
+        c.services().register(ExchangeAuditService.class, new DefaultExchangeAuditService(c));
+        c.stopActions().add(dispatcher::close);
+        if (c.isSandbox()) {
+            SimulatedPeers peers = new SimulatedPeers(offers, new HashMap<>());
+            c.services().register(SimulatedPeerService.class, peers);
+            c.leaderTasks().add(() -> dispatcher.drain(peers::reply));
+        }
+    }
+
+    @Override
+    public Set<String> declarationSuffixes() {
+        return Set.of(Connector.SUFFIX, Offer.SUFFIX);
+    }
+
+    @Override
+    public List<Finding> check(Connection connection, Pack pack) {
+        return new ExchangePackValidator(connection, pack).check();
+    }
+
+    @Override
+    public void onDeployed(Connection connection, Pack pack) {
+        new CatalogueRepository(connection).replace(pack);
+    }
+
+    /** Loads a feed's rows as one unsigned batch, whose id makes a second load do nothing. */
+    @Override
+    public void loadDemoData(EngineServices services, String file, String content) {
+        if (file.endsWith(DEMO_ROWS)) {
+            String feed = file.substring(0, file.length() - DEMO_ROWS.length());
+            var request = new OfferService.Request(feed, "{\"values\":{\"rows\":" + content.strip() + "}}", "", "");
+            var exchange = new Exchange(
+                    feed,
+                    Exchange.Direction.INBOUND,
+                    feed,
+                    Exchange.State.WAITING,
+                    0,
+                    FeedRepository.sha256(request.body()),
+                    "");
+            services.service(InboundService.class)
+                    .serve(
+                            new Actor("p-demo-feed", DEMO, Set.of(), Set.of()),
+                            new InboundService.Submission(DEMO, exchange, request, "", true, ""));
+        }
+    }
+
+    @Override
+    public List<TaskTemplate> taskTemplates() {
+        return List.of(ConnectorTask.TEMPLATE, FeedTask.TEMPLATE);
+    }
+
+    @Override
+    public List<Sentence> sentences() {
+        return ExchangeSentences.ALL;
+    }
+
+    @Override
+    public Set<String> caseEventTypes() {
+        return new ExchangeConformance().nonFlowTransitions();
+    }
+
+    @Override
+    public List<String> messageBundles() {
+        return List.of("org.chancery.features.exchange.messages");
+    }
+}

@@ -1,0 +1,36 @@
+package org.chancery.features.exchange.engine;
+
+import java.util.Map;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
+import org.chancery.features.exchange.Exchange;
+import org.chancery.features.exchange.OfferService;
+
+/** Records an authenticated request on the leader, together with its effect. Only this module calls it. */
+public interface InboundService {
+
+    /** Returns the earlier entry, and changes nothing, if the endpoint has used the id before. */
+    @Permission(Permission.Check.NODE)
+    @Command(value = "exchange.serve", onRetry = "serve")
+    Entry serve(Actor caller, Submission submission);
+
+    /**
+     * A request without personal values.
+     *
+     * @param exchange its state is {@code WAITING} if the leader must execute the request, and otherwise the outcome
+     * @param request empty for a read, or if it is refused
+     * @param salt that of the commitments; empty if the caller has sent none, or they are complete
+     * @param published whether the record may show the commitments
+     */
+    record Submission(
+            String endpoint,
+            Exchange exchange,
+            OfferService.Request request,
+            String salt,
+            boolean published,
+            String peerReceipt) {}
+
+    /** @param record the id of the record that has served it */
+    record Entry(Exchange exchange, String record, Map<String, Object> result) {}
+}

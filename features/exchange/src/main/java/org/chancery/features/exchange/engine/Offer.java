@@ -1,0 +1,101 @@
+package org.chancery.features.exchange.engine;
+
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.json.DeclarationNode;
+import org.chancery.engine.template.TemplateProperties;
+
+/**
+ * What a file {@code NAME.offer} declares.
+ *
+ * @param grants the register that admits endpoints besides the peers; may be empty
+ */
+record Offer(String name, String department, List<String> peers, String grants, FormSchema form, Operation operation) {
+
+    static final String SUFFIX = ".offer";
+
+    /** The field with a case's number, in the request of a message and in the response that has opened a case. */
+    static final String CASE = "case";
+
+    /** The member with a feed's rows, and their number among its totals. */
+    static final String ROWS = "rows";
+
+    private static final String NAME = "[A-Za-z_][\\w.-]{0,63}";
+    private static final int MAX_LIST = 10;
+
+    sealed interface Operation {
+
+        /** Returns the member that declares it. */
+        default String kind() {
+            return switch (this) {
+                case Read any -> "register";
+                case Opening any -> "service";
+                case Delivery any -> "message";
+                case Feed any -> "feed";
+            };
+        }
+    }
+
+    record Read(String register, String key, String purpose) implements Operation {}
+
+    record Opening(String service) implements Operation {}
+
+    record Delivery(String message) implements Operation {}
+
+    record Feed(List<String> groupBy, List<String> sums) implements Operation {}
+
+    /** @throws NotPermitted with the code of the first error */
+    static Offer parse(String file) {
+        DeclarationNode root = DeclarationNode.parse(file, "offer", "exchange.rule");
+        DeclarationNode rules = root.object("offer");
+        FormSchema form = Connector.parseForm(file);
+        Operation operation = parseOperation(rules, form);
+        rules.allowOnly(
+                "department peers grants " + operation.kind() + (operation instanceof Read ? " key purpose" : ""));
+        if (!(operation instanceof Read)) {
+            form.allFields().filter(FormField::personal).findFirst().ifPresent(field -> {
+                throw new NotPermitted("offer.personal", Map.of("name", field.key()));
+            });
+        }
+        return new Offer(
+                root.text("id", TemplateProperties.CODE),
+                rules.text("department", TemplateProperties.CODE),
+                rules.texts("peers", TemplateProperties.CODE),
+                rules.optionalText("grants", TemplateProperties.CODE).orElse(""),
+                form,
+                operation);
+    }
+
+    private static Operation parseOperation(DeclarationNode rules, FormSchema form) {
+        if (rules.has("register")) {
+            String key = rules.text("key", TemplateProperties.VARIABLE);
+            rules.require(form.field(key).isPresent() && form.fields().size() > 1, "key");
+            return new Read(rules.text("register", TemplateProperties.CODE), key, rules.text("purpose", NAME));
+        }
+        if (rules.has("service")) {
+            return new Opening(rules.text("service", NAME));
+        }
+        if (rules.has("message")) {
+            rules.require(
+                    form.field(CASE).filter(field -> field.limits().required()).isPresent(), CASE);
+            return new Delivery(rules.text("message", NAME));
+        }
+        DeclarationNode feed = rules.object("feed").allowOnly("groupBy sums");
+        List<String> groupBy = feed.texts("groupBy", TemplateProperties.VARIABLE);
+        List<String> sums = feed.texts("sums", TemplateProperties.VARIABLE);
+        feed.require(!groupBy.isEmpty() && groupBy.size() <= MAX_LIST, "groupBy");
+        feed.require(sums.size() <= MAX_LIST && sums.stream().distinct().count() == sums.size(), "sums");
+        groupBy.forEach(key -> feed.require(
+                form.field(key).filter(field -> field.limits().required()).isPresent(), key));
+        sums.forEach(key -> feed.require(
+                !FeedRepository.BUILT_IN.contains(key)
+                        && form.field(key)
+                                .filter(field -> field.kind() == FormField.Kind.NUMBER)
+                                .isPresent(),
+                key));
+        return new Feed(groupBy, sums);
+    }
+}
