@@ -24,7 +24,7 @@ class DisclosureArchitectureTest {
     private static final String GATED = """
             BankExchange CaseDataSubjects CaseDocumentStore CaseFieldReader DefaultIssuedDocumentService
             DefaultRegisterLoadService DefaultRegisterService DefaultUserTaskService DocumentContentReader DocumentContext
-            EntryKeys EntryVersion AccessLog RecordedFieldDecryptor RegisterStepExecutor StoredParty""";
+            EntryKeys EntryVersion ExchangeContent AccessLog RecordedFieldDecryptor RegisterStepExecutor StoredParty""";
 
     /** These use the data within the engine, or show it only to the person who entered it or whom it is about. */
     private static final String INTERNAL = """

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import org.chancery.audit.witness.WitnessCommand;
 import org.chancery.engine.node.EngineNode;
@@ -60,7 +61,7 @@ public final class ChanceryCommand {
 
     static CommandLine create(CliTerminal terminal) {
         ChanceryCommand root = new ChanceryCommand(terminal);
-        return new CommandLine(root)
+        CommandLine cli = new CommandLine(root)
                 .addSubcommand(new InitCommand(terminal))
                 .addSubcommand(new RunCommand(terminal))
                 .addSubcommand(new DoctorCommand(terminal))
@@ -84,7 +85,10 @@ public final class ChanceryCommand {
                 .addSubcommand(new KeysCommand(terminal))
                 .addSubcommand(ServiceCommand.create(terminal))
                 .addSubcommand(new CommandLine(new MigrateCommand.Parent()).addSubcommand(new MigrateCommand(terminal)))
-                .addSubcommand(new HelpCommand())
+                .addSubcommand(
+                        new CommandLine(new FederationCommand.Parent()).addSubcommand(new FederationCommand(terminal)));
+        ServiceLoader.load(CommandExtension.class).forEach(feature -> cli.addSubcommand(feature.createCommand()));
+        return cli.addSubcommand(new HelpCommand())
                 .registerConverter(LogKeyAdmin.Officer.class, KeysCommand::parseOfficer)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false) // a file to verify must never be read as options

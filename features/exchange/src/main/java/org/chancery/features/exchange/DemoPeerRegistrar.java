@@ -71,7 +71,7 @@ final class DemoPeerRegistrar implements AutoCloseable {
                     .orElseThrow()
                     .credentials()
                     .passwordHash();
-            Actor actor = new Actor("p-" + UUID.randomUUID(), name, Set.of(), Set.of());
+            Actor actor = new Actor("p-" + UUID.randomUUID(), "peers", Set.of(), Set.of("peers-worker"));
             accounts.provision(List.of(UserAccount.of(actor, username, Map.of("und", name), hash)));
         }
         Files.writeString(Files.createDirectories(secrets).resolve(name + ".secret"), DemoAccounts.PASSWORD);

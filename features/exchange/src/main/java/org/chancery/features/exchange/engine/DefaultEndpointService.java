@@ -119,7 +119,9 @@ record DefaultEndpointService(ModuleContext context) implements EndpointService 
                 .services()
                 .service(AccountService.class)
                 .findByUsername(endpoint.account())
-                .filter(account -> !account.access().isCitizen())
+                .filter(account -> account.access().isWorker())
+                .filter(account ->
+                        !account.access().organisation().equals(endpoint.name())) // or it could ask registers directly
                 .map(UserAccount::personId)
                 .filter(person -> endpoints
                         .findByAccount(person)

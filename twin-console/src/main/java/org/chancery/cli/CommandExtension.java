@@ -1,0 +1,13 @@
+package org.chancery.cli;
+
+import picocli.CommandLine;
+
+/**
+ * Adds a feature's command to the command line. It is installed if a jar names it in
+ * {@code META-INF/services/org.chancery.cli.CommandExtension}, and is documented on the feature's own pages.
+ */
+public interface CommandExtension {
+
+    /** Creates the command. It writes to its command line's streams, and throws {@link CommandFailedException}. */
+    CommandLine createCommand();
+}
