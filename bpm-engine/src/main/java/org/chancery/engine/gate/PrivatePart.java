@@ -30,7 +30,7 @@ import org.chancery.engine.rowimage.SchemaVersions;
 public record PrivatePart(
         List<String> cases, Optional<String> actor, byte[] seed, byte[] withheld, List<RowImage> images) {
 
-    private static final int HEADER = 1 + GatedSchema.FINGERPRINT_LENGTH + Long.BYTES;
+    static final int HEADER = 1 + GatedSchema.FINGERPRINT_LENGTH + Long.BYTES;
 
     public PrivatePart {
         cases = List.copyOf(cases);

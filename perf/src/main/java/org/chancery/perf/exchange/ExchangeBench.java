@@ -2,6 +2,7 @@ package org.chancery.perf.exchange;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
@@ -51,9 +53,14 @@ public final class ExchangeBench {
     }
 
     /** Returns the targets that were missed. */
-    public static List<String> run(Path directory, int reads) throws IOException, InterruptedException {
+    public static List<String> run(Path directory, int reads)
+            throws IOException, InterruptedException, GeneralSecurityException {
         LegalClock legal = LegalClock.china();
-        List<ServiceBundle> services = ShippedPacks.bundlesFor("access", legal);
+        List<ServiceBundle> services = Stream.concat(
+                        ShippedPacks.bundlesFor("access", legal).stream(),
+                        ShippedPacks.bundlesFor("exchange", legal).stream()
+                                .filter(bundle -> bundle.name().equals("tax-audit")))
+                .toList();
         try (WitnessedBenchNode node =
                 WitnessedBenchNode.start(directory, services, StandardFieldChecks.all(Clock.systemUTC(), legal))) {
             ExchangeBench bench = new ExchangeBench(node.engine());
@@ -69,6 +76,7 @@ public final class ExchangeBench {
             if (bench.countTrackedReads() != reads / 2 + reads + PATIENTS) {
                 missed.add("every read is in a tracker");
             }
+            missed.addAll(new FeedBench(node.engine()).run());
             if (!node.awaitWitnesses()) {
                 missed.add("witnesses find nothing");
             }

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.read.ListAppender;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
@@ -26,10 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.ChanceryProperties;
 import org.chancery.audit.VerifyCommand;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RouteCheck;
@@ -41,10 +47,11 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ErasureService;
+import org.chancery.engine.gate.LedgerPlaintextFixture;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterService;
-import org.chancery.ledger.Leaf;
-import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.raft.backup.LedgerBackup;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -57,6 +64,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -75,6 +84,8 @@ class TrackerIT {
     private static final String DIAGNOSIS = "Marked-Diagnosis-7Q";
     private static final String LETTER = "Marked-Letter-7Q";
     private static final String EMERGENCY = "Marked-Emergency-7Q";
+    private static final String BACKUP_RECIPIENT = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
+    private static final ListAppender<ILoggingEvent> LOGS = new ListAppender<>();
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private static ConsoleFixture console;
@@ -87,6 +98,9 @@ class TrackerIT {
     static void start(@TempDir Path directory) {
         data = directory;
         console = new ConsoleFixture(data);
+        LOGS.list = new CopyOnWriteArrayList<>();
+        LOGS.start();
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).addAppender(LOGS);
         engine = console.bean(Engine.class);
         ConsoleFixture.awaitWritable(engine);
         engine.models()
@@ -99,6 +113,7 @@ class TrackerIT {
     @AfterAll
     static void stop() {
         console.close();
+        LOGS.stop();
     }
 
     @AfterEach
@@ -282,19 +297,31 @@ class TrackerIT {
 
     @Test
     @Order(6)
-    void markedValuesAreInNoFileAndInNoPublicRecord() throws IOException {
+    void markedValuesAreInNoFileBackupLogOrRecordEvenWithTheGroupKey(@TempDir Path backup) throws IOException {
         List<String> marks = Stream.of(
                         NAME, DIAGNOSIS, LETTER, EMERGENCY, "I was not at the hospital", "青霉素", IDENTIFIER)
                 .map(mark -> new String(mark.getBytes(UTF_8), ISO_8859_1))
                 .toList();
-        Ledger ledger = engine.ledger();
-        StringBuilder records = new StringBuilder();
-        for (Leaf leaf : ledger.leaves(0, ledger.head().size())) {
-            records.append(new String(leaf.publicPart(), ISO_8859_1));
-        }
-
-        assertThat(records.toString()).contains("access-recorded").doesNotContain(marks);
-        try (Stream<Path> files = Files.walk(data)) {
+        LedgerBackup.create(
+                LedgerNodeConfig.singleMachine(
+                        console.bean(ChanceryProperties.class).origin(), data),
+                backup,
+                BACKUP_RECIPIENT,
+                Optional.empty(),
+                "");
+        String logged = LOGS.list.stream()
+                .map(event -> event.getFormattedMessage()
+                        + (event.getThrowableProxy() == null
+                                ? ""
+                                : ThrowableProxyUtil.asString(event.getThrowableProxy())))
+                .collect(Collectors.joining());
+        String records = LedgerPlaintextFixture.read(engine.ledger());
+        assertThat(Stream.of("access-recorded", "letter.pdf", "Allowance Act").filter(records::contains))
+                .containsExactly("access-recorded", "Allowance Act");
+        assertThat(marks)
+                .noneMatch(records::contains)
+                .noneMatch(new String(logged.getBytes(UTF_8), ISO_8859_1)::contains);
+        try (Stream<Path> files = Stream.concat(Files.walk(data), Files.walk(backup))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String content = new String(Files.readAllBytes(file), ISO_8859_1);
                 assertThat(marks).as(file.toString()).noneMatch(content::contains);

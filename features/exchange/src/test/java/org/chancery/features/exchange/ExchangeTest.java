@@ -39,6 +39,7 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.gate.LedgerPlaintextFixture;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.scenario.ScenarioActors;
@@ -48,7 +49,6 @@ import org.chancery.features.exchange.Endpoint.Authentication;
 import org.chancery.features.exchange.HttpTransport.Reply;
 import org.chancery.features.exchange.OfferService.Request;
 import org.chancery.features.exchange.OfferService.Response;
-import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Sha256;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -113,11 +113,10 @@ class ExchangeTest {
                             .findings())
                     .filteredOn(finding -> !finding.message().contains("no clock is running"))
                     .isEmpty();
-            for (Leaf leaf : LEDGER.leaves(0, LEDGER.head().size())) {
-                String plain = new String(leaf.publicPart(), StandardCharsets.UTF_8)
-                        + new String(LEDGER.cipher().decrypt(leaf.id(), leaf.privatePart()), StandardCharsets.UTF_8);
-                assertThat(plain).doesNotContain(CITIZEN_ID, MARKED, "7310.55");
-            }
+            String plain = LedgerPlaintextFixture.read(LEDGER);
+            assertThat(Stream.of("4812299.70", CITIZEN_ID, MARKED, "7310.55").filter(plain::contains))
+                    .as("only a feed's rows are in clear")
+                    .containsExactly("4812299.70");
         }
     }
 

@@ -1,0 +1,151 @@
+package org.chancery.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.chancery.cli.ChanceryCommand;
+import org.chancery.console.security.DemoAccounts;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.TestJvm;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code demo federation} as a user would, and follows one exchange through both deployments. */
+@Tag(Suite.CLUSTER)
+class FederationIT {
+
+    private static final Map<String, String> CLAIM = Map.of(
+            "claimKind",
+            "withdrawal",
+            "useOfMoney",
+            "buy",
+            "amount",
+            "60000.00",
+            "memberName",
+            "陈示例",
+            "citizenId",
+            "50010319920518336X",
+            "fundAccount",
+            "500100000001",
+            "unitNumber",
+            "500103001001GB00700F00010001",
+            "payeeAccount",
+            "6200000000000007",
+            "authorisation",
+            "given");
+
+    private final int port = findTwoFreePorts();
+    private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
+
+    @AutoClose
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    @Test
+    void cityHallGetsTheMarriageStatusFromCivilAffairsAndBothLogsAgree(@TempDir Path directory) throws Exception {
+        List<String> command = TestJvm.command(ChanceryCommand.class);
+        command.addAll(List.of("demo", "federation", "2", "--port=" + port, "--data=" + directory));
+        Path output = directory.resolve("output");
+        Process federation = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            await().untilAsserted(() -> assertThat(Files.readString(output))
+                    .contains("2 deployments are ready", "the peer city-hall", "the peer civil-affairs"));
+            assertThat(Files.readString(directory.resolve("city-hall/log.vkey")))
+                    .isNotEqualTo(Files.readString(directory.resolve("civil-affairs/log.vkey")));
+
+            Map<String, Object> variables = new HashMap<>();
+            CLAIM.forEach((field, value) -> variables.put(field, Map.of("value", value, "type", "String")));
+            await().untilAsserted(() -> send(request(
+                            port, "founder", "/engine-rest/process-definition/key/provident-fund/start")
+                    .headers("Content-Type", "application/json", "Idempotency-Key", "claim")
+                    .POST(HttpRequest.BodyPublishers.ofString(JsonCodec.write(Map.of("variables", variables))))));
+
+            await().untilAsserted(
+                            () -> assertThat(reconcile(port, "civil-affairs")).isEqualTo(1));
+            assertThat(reconcile(port + 1, "city-hall")).isEqualTo(1);
+            String id = Stream.of(today, today.plusDays(1))
+                    .flatMap(day -> send(request(port + 1, "peer-city-hall", "/api/exchange/records?day=" + day))
+                            .findValuesAsText("id")
+                            .stream())
+                    .findFirst()
+                    .orElseThrow();
+            JsonNode evidence = send(request(port, "auditor", "/api/exchange/endpoints/civil-affairs/evidence/" + id));
+            assertThat(evidence.at("/content/response/values").toString()).isEqualTo("{\"married\":true}");
+            assertThat(evidence.path("peerReceipt").asText()).contains("civil-affairs.chancery.local/main");
+        } finally {
+            List<ProcessHandle> nodes = federation.descendants().toList();
+            federation.destroy();
+            if (!federation.waitFor(1, TimeUnit.MINUTES)) {
+                nodes.forEach(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+
+    /** Returns the number of exchanges, none of which may differ. The test may run across midnight. */
+    private int reconcile(int at, String peer) {
+        List<JsonNode> days = Stream.of(today, today.plusDays(1))
+                .map(day -> send(request(at, "auditor", "/api/exchange/endpoints/" + peer + "/differences?day=" + day)))
+                .toList();
+        assertThat(days).allSatisfy(day -> assertThat(day.get("differences")).isEmpty());
+        return days.stream().mapToInt(day -> day.get("compared").asInt()).sum();
+    }
+
+    private static HttpRequest.Builder request(int at, String user, String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at + path))
+                .header(
+                        "Authorization",
+                        "Basic "
+                                + Base64.getEncoder()
+                                        .encodeToString(
+                                                (user + ":" + DemoAccounts.PASSWORD).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private JsonNode send(HttpRequest.Builder request) {
+        HttpResponse<String> response = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join();
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return JsonCodec.parse(response.body());
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(1));
+    }
+
+    private static int findTwoFreePorts() {
+        while (true) {
+            int first = ThreadLocalRandom.current().nextInt(17_000, 17_900);
+            try (ServerSocket one = new ServerSocket(first);
+                    ServerSocket two = new ServerSocket(first + 1)) {
+                return Math.min(one.getLocalPort(), two.getLocalPort());
+            } catch (IOException taken) {
+                // try another pair
+            }
+        }
+    }
+}
