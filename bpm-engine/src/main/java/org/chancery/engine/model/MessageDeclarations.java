@@ -1,9 +1,11 @@
 package org.chancery.engine.model;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.chancery.engine.gate.PublicFacts;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
@@ -13,8 +15,10 @@ import org.w3c.dom.Element;
  *
  * @param outgoing the outgoing messages by id of the sending task or event
  * @param fields by element id, the variables that are sent or that an incoming message may set
+ * @param incoming the name of the message that each receive task or catching event waits for, by its id
  */
-public record MessageDeclarations(Map<String, OutgoingMessage> outgoing, Map<String, Set<String>> fields) {
+public record MessageDeclarations(
+        Map<String, OutgoingMessage> outgoing, Map<String, Set<String>> fields, Map<String, String> incoming) {
 
     /** Name of the built-in handler that sends messages. */
     public static final String HANDLER_NAME = "sendMessage";
@@ -34,12 +38,24 @@ public record MessageDeclarations(Map<String, OutgoingMessage> outgoing, Map<Str
     static MessageDeclarations of(ModelFile file, Element process) {
         Map<String, OutgoingMessage> outgoing = new HashMap<>();
         Map<String, Set<String>> fields = new HashMap<>();
+        Map<String, String> incoming = new HashMap<>();
         BpmnDom.walk(process).forEach(at -> {
+            if (Stream.of("receiveTask", "intermediateCatchEvent", "boundaryEvent", "startEvent")
+                    .anyMatch(kind -> BpmnDom.is(owner(at), kind))) {
+                findName(file, at).ifPresent(name -> incoming.put(owner(at).getAttribute("id"), name));
+            }
             parseOutgoing(file, at).ifPresent(message -> outgoing.put(owner(at).getAttribute("id"), message));
             BpmnDom.property(at, FIELDS)
                     .ifPresent(names -> fields.put(at.getAttribute("id"), PublicFacts.parseNames(names)));
         });
-        return new MessageDeclarations(outgoing, fields);
+        return new MessageDeclarations(outgoing, fields, incoming);
+    }
+
+    /** Returns the ids of the elements that wait for the message. */
+    public List<String> findReceivers(String message) {
+        return incoming.keySet().stream()
+                .filter(element -> incoming.get(element).equals(message))
+                .toList();
     }
 
     /** Returns the element's message fields; empty if the model declares none. */
@@ -58,15 +74,19 @@ public record MessageDeclarations(Map<String, OutgoingMessage> outgoing, Map<Str
         if (!callsSendHandler(at) || !BpmnDom.is(at, "sendTask") && !BpmnDom.is(at, "messageEventDefinition")) {
             return Optional.empty();
         }
+        return findName(file, at)
+                .flatMap(name -> BpmnDom.property(owner(at), RECIPIENT)
+                        .filter(variable -> !variable.isEmpty())
+                        .map(variable -> new OutgoingMessage(name, variable)));
+    }
+
+    private static Optional<String> findName(ModelFile file, Element at) {
         return BpmnDom.children(file.root())
                 .filter(one ->
                         BpmnDom.is(one, "message") && one.getAttribute("id").equals(at.getAttribute("messageRef")))
                 .map(message -> message.getAttribute("name"))
                 .filter(name -> !name.isBlank() && name.length() <= MAX_NAME_LENGTH)
-                .findFirst()
-                .flatMap(name -> BpmnDom.property(owner(at), RECIPIENT)
-                        .filter(variable -> !variable.isEmpty())
-                        .map(variable -> new OutgoingMessage(name, variable)));
+                .findFirst();
     }
 
     static Element owner(Element at) {

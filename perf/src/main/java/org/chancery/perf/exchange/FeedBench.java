@@ -33,7 +33,7 @@ final class FeedBench {
     private static final int BATCHES = 40;
     private static final int TARGET = 5_000;
     private static final String SENDER = "tax-bureau";
-    private static final Actor ACCOUNT = new Actor("p-sender", "peers", Set.of(), Set.of("peers-worker"));
+    private static final Actor ACCOUNT = new Actor("p-sender", Endpoint.DEPARTMENT, Set.of(), Set.of("peers-worker"));
 
     private final Engine engine;
     private final KeyPair key;

@@ -71,7 +71,8 @@ final class DemoPeerRegistrar implements AutoCloseable {
                     .orElseThrow()
                     .credentials()
                     .passwordHash();
-            Actor actor = new Actor("p-" + UUID.randomUUID(), "peers", Set.of(), Set.of("peers-worker"));
+            Actor actor = new Actor(
+                    "p-" + UUID.randomUUID(), Endpoint.DEPARTMENT, Set.of(), Set.of(Endpoint.DEPARTMENT + "-worker"));
             accounts.provision(List.of(UserAccount.of(actor, username, Map.of("und", name), hash)));
         }
         Files.writeString(Files.createDirectories(secrets).resolve(name + ".secret"), DemoAccounts.PASSWORD);

@@ -26,6 +26,9 @@ public record Endpoint(
         String publicKey,
         String policy) {
 
+    /** The department of every endpoint's account, so that it cannot act for a real one. */
+    public static final String DEPARTMENT = "peers";
+
     /** How this deployment proves its identity. The secret is in the file {@code NAME.secret} on each node. */
     public enum Authentication {
         NONE,

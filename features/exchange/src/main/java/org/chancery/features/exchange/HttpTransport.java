@@ -59,7 +59,7 @@ public final class HttpTransport {
     private static final Duration OPEN_TIME = Duration.ofSeconds(30);
 
     /** Another attempt may succeed. 401 is among them, because wrong credentials say nothing about the case. */
-    private static final Set<Integer> RETRIED = Set.of(401, 408, 409, 429);
+    private static final Set<Integer> RETRIED = Set.of(401, 408, 429);
 
     private final Path secrets;
     private final boolean usesMocks;
@@ -186,7 +186,8 @@ public final class HttpTransport {
                 if (reply.status() == 401) {
                     token = ""; // it has expired
                 }
-                if (reply.status() >= 500 || RETRIED.contains(reply.status())) {
+                boolean stillRunning = reply.status() == 409 && !endpoint.hasLedger(); // a peer's conflict is final
+                if (reply.status() >= 500 || RETRIED.contains(reply.status()) || stillRunning) {
                     throw new AttemptFailedException("HTTP " + reply.status());
                 }
                 return reply;

@@ -56,7 +56,7 @@ public interface OfferService {
     }
 
     /** @param sha256 that of the request's body, in hex */
-    record Batch(String position, String endpoint, String sha256, Request request) {}
+    record Batch(String position, String endpoint, String publicKey, String sha256, Request request) {}
 
     /**
      * @param kind {@code register}, {@code service}, {@code message} or {@code feed} for an offer; or {@code connector}

@@ -72,6 +72,13 @@ final class EnquiryPack {
                 <endEvent id="done"/>
                 FLOWS(reported sum await done)
               </process>
+              <process id="check" name="Check" isExecutable="true">[exOfficio=true;messageFields=reference]
+                <startEvent id="opened"/>
+                <serviceTask id="findOwner" camunda:delegateExpression="${callConnector}">
+                  [connectorName=owner;requestValues=reference;personalResponseValues=owner]</serviceTask>
+                <endEvent id="checked"/>
+                FLOWS(opened findOwner checked)
+              </process>
             </definitions>""";
 
     private static final String ID =
@@ -81,7 +88,7 @@ final class EnquiryPack {
     private static final String REFERENCE = field("textfield", "reference", REQUIRED);
     private static final String CASE = field("textfield", "case", REQUIRED);
     private static final String ADDRESS = field("textfield", "address", "'properties': {}");
-    private static final String OFFERED = "'department': 'amr', 'peers': ['north'], ";
+    private static final String OFFERED = "'department': 'amr', 'peers': ['north', 'east'], ";
 
     private EnquiryPack() {}
 
@@ -125,6 +132,13 @@ final class EnquiryPack {
                 "'endpoint': 'south', 'offer': 'residents', 'request': ['citizenId'], 'attempts': 2",
                 ID,
                 ADDRESS);
+        add(
+                files,
+                "owner.connector",
+                "'endpoint': 'bank', 'method': 'GET', 'path': '/owners', 'request': ['reference'], 'attempts': 1",
+                REFERENCE,
+                field("textfield", "owner", "'properties': {}"));
+        add(files, "checks.offer", OFFERED + "'service': 'check'", REFERENCE);
         add(files, "reports.offer", OFFERED + "'service': 'report'", REFERENCE);
         add(
                 files,
@@ -154,7 +168,7 @@ final class EnquiryPack {
                 files,
                 "residents.access",
                 "'register': 'residents', 'decision': 'residents-policy',"
-                        + " 'purposes': {'housing': {'departments': ['north'], 'fields': ['address'], 'legalBasis': 'Housing Act'}}");
+                        + " 'purposes': {'housing': {'departments': ['north', 'east'], 'fields': ['address'], 'legalBasis': 'Housing Act'}}");
         return ModelFiles.of(files);
     }
 

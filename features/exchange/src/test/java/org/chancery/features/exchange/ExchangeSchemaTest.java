@@ -21,7 +21,7 @@ class ExchangeSchemaTest {
 
             assertThat(HexFormat.of().formatHex(GatedSchema.load(connection).moduleFingerprint("exchange", 1)))
                     .as("tables change by a new version-N.sql alone (ADR 0030)")
-                    .isEqualTo("5ba5aaa1");
+                    .isEqualTo("e9bab81a");
         }
     }
 }

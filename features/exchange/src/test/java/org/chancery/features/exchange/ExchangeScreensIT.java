@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -88,6 +87,7 @@ class ExchangeScreensIT {
     @Test
     @Order(1)
     void oneAdministratorProposesAndAnotherApproves() throws Exception {
+        EnquiryPack.createAccount(engine, "north", Endpoint.DEPARTMENT);
         openssl("genpkey", "-algorithm", "ed25519", "-out", "feed.pem");
         byte[] encoded = openssl("pkey", "-in", "feed.pem", "-pubout", "-outform", "DER");
         Page first = open("admin", "en", 1280, "endpoints");
@@ -96,7 +96,7 @@ class ExchangeScreensIT {
         assertThat(first.locator("#endpoint-name")).isFocused();
         first.locator("#endpoint-name").fill("north");
         first.locator("#endpoint-urls").fill("http://north.example");
-        first.locator("#endpoint-account").fill(DemoAccounts.WORKER);
+        first.locator("#endpoint-account").fill("north");
         first.locator("#endpoint-publicKey")
                 .fill("whpk_" + Base64.getEncoder().encodeToString(Arrays.copyOfRange(encoded, 12, 44)));
         first.locator("#endpoint-authentication").selectOption("BASIC");
@@ -119,32 +119,31 @@ class ExchangeScreensIT {
     @Order(2)
     void batchSignedByOpenSslIsAcceptedWithAWorkersTokenAndAChangedOneIsNot() throws Exception {
         String body = "{\"values\": {\"rows\": [{\"reference\": \"渝, 1\", \"amount\": 12.5}]}}\n";
-        String now = String.valueOf(Instant.now().getEpochSecond());
+        String now = String.valueOf(console.bean(Clock.class).instant().getEpochSecond());
         Files.writeString(sender.resolve("signed.txt"), "batch-1." + now + "." + body);
         String signature = "v1a,"
                 + Base64.getEncoder()
                         .encodeToString(
                                 openssl("pkeyutl", "-sign", "-rawin", "-inkey", "feed.pem", "-in", "signed.txt"));
         AccountService accounts = engine.service(AccountService.class);
-        String token = new ApiTokenIssuer(accounts, Clock.systemUTC())
+        String token = new ApiTokenIssuer(accounts, console.bean(Clock.class))
                 .issue(
                         DemoAccounts.user("admin").actor(),
-                        accounts.findByUsername(DemoAccounts.WORKER).orElseThrow(),
+                        accounts.findByUsername("north").orElseThrow(),
                         "feed",
                         Set.of(UserAccount.TokenScope.WORKER),
                         1);
-        Function<String, HttpRequest.Builder> post =
-                content -> request("api/exchange/offers/sales", DemoAccounts.WORKER, token)
-                        .headers(
-                                "Content-Type",
-                                "application/json",
-                                "webhook-id",
-                                "batch-1",
-                                "webhook-timestamp",
-                                now,
-                                "webhook-signature",
-                                signature)
-                        .POST(HttpRequest.BodyPublishers.ofString(content));
+        Function<String, HttpRequest.Builder> post = content -> request("api/exchange/offers/sales", "north", token)
+                .headers(
+                        "Content-Type",
+                        "application/json",
+                        "webhook-id",
+                        "batch-1",
+                        "webhook-timestamp",
+                        now,
+                        "webhook-signature",
+                        signature)
+                .POST(HttpRequest.BodyPublishers.ofString(content));
 
         assertThat(send(post.apply(body.replace("12.5", "1.25"))))
                 .startsWith("403")

@@ -34,8 +34,10 @@ import org.awaitility.core.ConditionFactory;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.LicenceNodeFixture;
 import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ProcessAdminService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -49,6 +51,7 @@ import org.chancery.features.exchange.Endpoint.Authentication;
 import org.chancery.features.exchange.HttpTransport.Reply;
 import org.chancery.features.exchange.OfferService.Request;
 import org.chancery.features.exchange.OfferService.Response;
+import org.chancery.features.exchange.engine.InboundService;
 import org.chancery.ledger.Sha256;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -89,7 +92,7 @@ class ExchangeTest {
                 engine.service(ConnectorService.class), new HttpTransport(directory, false, Duration.ofMillis(5)));
         senderKey = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         byte[] encoded = senderKey.getPublic().getEncoded();
-        north = EnquiryPack.createAccount(engine, "north", "outside");
+        north = EnquiryPack.createAccount(engine, "north", Endpoint.DEPARTMENT);
         EnquiryPack.register(
                 engine,
                 Endpoint.named("north")
@@ -224,11 +227,64 @@ class ExchangeTest {
     }
 
     @Test
-    void uncaughtErrorRaisesAnIncident() {
-        String number = EnquiryPack.apply(engine, citizen, "forward", reference);
+    void retryOfAnIncidentKeepsItsKeyUntilThereIsADefiniteAnswer() {
+        ProcessAdminService admin = engine.service(ProcessAdminService.class);
+        bank.responder = request -> new Reply(500, "");
+        String number = call("checks", reference, Map.of("reference", reference))
+                .values()
+                .get("case")
+                .toString();
 
-        await().untilAsserted(() ->
-                assertThat(engine.cases().view(OPERATOR, number).incidents()).containsOnlyKeys("send"));
+        for (int status : List.of(403, 200)) {
+            String cause = await().until(() -> admin.causes(OPERATOR), causes -> !causes.isEmpty())
+                    .getFirst()
+                    .id();
+            bank.responder = request -> new Reply(status, "{\"owner\": \"" + MARKED + "\"}");
+            admin.retry(
+                    OPERATOR,
+                    admin.incidents(OPERATOR, cause, 1).getFirst().id(),
+                    ProcessAdminService.Reason.FAULT_MENDED);
+        }
+
+        await().until(() -> engine.cases().summary(AUDITOR, number).ended().isPresent());
+        String first = bank.received.getFirst().key();
+        assertThat(bank.received)
+                .extracting(request -> request.key().equals(first))
+                .containsExactly(true, true, false);
+    }
+
+    @Test
+    void accountOfARealDepartmentCannotBeAnEndpoints() {
+        EnquiryPack.createAccount(engine, "tax-program", "tax");
+
+        assertThatThrownBy(() -> engine.service(EndpointService.class)
+                        .propose(ADMIN, Endpoint.named("x").callingAs("tax-program", "")))
+                .hasMessageContaining("endpoint.account");
+    }
+
+    @Test
+    void leaderRefusesWhatALaggingNodeHasAdmitted() {
+        var exchange =
+                new Exchange(reference, Exchange.Direction.INBOUND, "residents", Exchange.State.ANSWERED, 0, "", "");
+        var notGranted = new InboundService.Submission(
+                "north", exchange, new Request("", "", "", ""), "", false, "", Set.of("salary"));
+        InboundService leader = engine.service(InboundService.class);
+
+        assertThatThrownBy(() -> leader.serve(north, notGranted)).isInstanceOf(EngineException.NotCurrent.class);
+        assertThatThrownBy(() -> leader.serve(citizen, notGranted)).hasMessage("offer.no-endpoint");
+    }
+
+    @Test
+    void messageDoesNotReachTheCaseOfAnotherEndpoint() {
+        Object number = call("reports", reference, Map.of("reference", reference))
+                .values()
+                .get("case");
+        Actor east = EnquiryPack.createAccount(engine, "east", Endpoint.DEPARTMENT);
+        EnquiryPack.register(engine, Endpoint.named("east").callingAs("east", ""));
+
+        assertThat(offers().call(east, "corrections", sign(reference, Map.of("case", number), Instant.now()))
+                        .status())
+                .isEqualTo("absent");
     }
 
     @Test
@@ -285,7 +341,7 @@ class ExchangeTest {
     @Test
     void onlyTheListedEndpointMayCall() {
         Request request = new Request(reference, "{\"values\": {\"reference\": \"x\"}}", "", "");
-        Actor west = EnquiryPack.createAccount(engine, "west", "outside");
+        Actor west = EnquiryPack.createAccount(engine, "west", Endpoint.DEPARTMENT);
         assertThatThrownBy(() -> offers().call(west, "reports", request)).hasMessage("offer.no-endpoint");
 
         EnquiryPack.register(engine, Endpoint.named("west").callingAs("west", ""));
@@ -325,6 +381,8 @@ class ExchangeTest {
                                 List.of(reference),
                                 batches.getLast().position()))
                 .isEmpty();
+        deploymentRefusesWhatCouldNotRun(
+                "sales.offer", "[\"reference\"]", "[\"reference\", \"reference\"]", "offer.feed-changed");
         assertThatThrownBy(() -> offers().listBatches(north, "sales", List.of(reference), ""))
                 .hasMessage("role-required");
     }
@@ -358,7 +416,9 @@ class ExchangeTest {
             reports.offer     | "privacy": "public"           | "privacy": "personal"            | offer.personal
             reports.offer     | "service": "report"           | "service": "enquiry"             | offer.target
             residents.offer   | "register": "residents"       | "register": "companies"          | offer.target
-            residents.offer   | "peers": ["north"]            | "grants": "residents"            | offer.grants
+            residents.offer   | "peers": ["north", "east"]    | "grants": "residents"            | offer.grants
+            corrections.offer | "corrected"                   | "corected"                       | offer.fields
+            residents.offer   | "housing"                     | "housin"                         | offer.purpose
             corrections.offer | "correction"                  | "other"                          | offer.target
             """)
     void deploymentRefusesWhatCouldNotRun(String file, String right, String wrong, String code) {

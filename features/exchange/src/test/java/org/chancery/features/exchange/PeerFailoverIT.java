@@ -344,7 +344,7 @@ class PeerFailoverIT {
 
         void connectTo(Deployment peer) {
             Engine engine = leader().engine();
-            caller = EnquiryPack.createAccount(engine, peer.name, "outside");
+            caller = EnquiryPack.createAccount(engine, peer.name, Endpoint.DEPARTMENT);
             String policy = new LogKeyFile(
                             peer.nodes.getFirst().directory().resolve("log.vkey"), any -> Optional.empty())
                     .policy();

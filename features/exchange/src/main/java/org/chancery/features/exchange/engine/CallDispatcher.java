@@ -30,6 +30,7 @@ import org.chancery.features.exchange.HttpTransport;
 import org.chancery.features.exchange.HttpTransport.Reply;
 import org.chancery.features.exchange.engine.ExchangeRepository.Row;
 import org.chancery.features.exchange.engine.ExchangeRepository.Waiting;
+import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,11 +49,19 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
     /** While the ledger does not grow, the database is searched only this often. */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
 
+    /** A slow search delays the next, so that searching takes about one part in this many of the time. */
+    private static final int SEARCH_SHARE = 20;
+
+    /** A call whose result cannot be saved this often gets an incident. */
+    private static final int MAX_FAILURES = 5;
+
     private final ModuleContext context;
     private final FormInputValidator validator;
     private final Set<Waiting> running = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads =
             Executors.newCachedThreadPool(DaemonThreads.named("connector").factory());
+    private final Map<Waiting, Integer> failures = new ConcurrentHashMap<>();
+    private long earliestSearch = System.nanoTime();
     private long ledgerSize;
     private boolean hadGrown;
     private long searchedAt = System.nanoTime();
@@ -70,12 +79,19 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
 
     @Override
     public synchronized void dispatch(HttpTransport transport) {
-        if (context.ledger().writableTerm().isEmpty() || !isSearchDue()) {
+        if (context.ledger().writableTerm().isEmpty()) {
+            failures.clear();
             return;
         }
+        long began = System.nanoTime();
+        if (began - earliestSearch < 0 || !isSearchDue()) {
+            return;
+        }
+        List<Waiting> due = findDue();
+        earliestSearch = began + Math.min(SEARCH_SHARE * (System.nanoTime() - began), 5 * IDLE_INTERVAL.toNanos());
         Map<String, Long> counts =
                 running.stream().collect(Collectors.groupingBy(Waiting::endpoint, Collectors.counting()));
-        for (Waiting call : findDue()) {
+        for (Waiting call : due) {
             if (!running.contains(call) && counts.merge(call.endpoint(), 1L, Long::sum) <= MAX_RUNNING) {
                 running.add(call);
                 threads.execute(() -> runInBackground(call, transport));
@@ -120,14 +136,33 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
     private void runInBackground(Waiting call, HttpTransport transport) {
         try {
             run(call, (connector, row, content) -> send(transport, connector, row, content));
+            failures.remove(call);
         } catch (RuntimeException failure) {
+            String code = failure instanceof EngineException known ? known.code() : "failed";
             LOG.info(
-                    "Call {} will be repeated: {}",
+                    "Call {} did not end: {} ({})",
                     call.id(),
-                    failure instanceof EngineException known ? known.code() : failure.getClass());
+                    code,
+                    failure.getClass().getSimpleName());
+            boolean outage = failure instanceof LedgerException || failure instanceof EngineException.NoQuorum;
+            if (!outage && failures.merge(call, 1, Integer::sum) >= MAX_FAILURES) {
+                failures.remove(call);
+                tryRaiseIncident(call, code);
+            }
             LockSupport.parkNanos(IDLE_INTERVAL.toNanos());
         } finally {
             running.remove(call);
+        }
+    }
+
+    private void tryRaiseIncident(Waiting call, String code) {
+        try {
+            context.transactions().runWithRetry(connection -> {
+                WaitingStep.find(connection, call.step()).ifPresent(step -> step.fail(code));
+                return call;
+            });
+        } catch (EngineException unavailable) {
+            LOG.info("Call {} will be repeated: {}", call.id(), unavailable.code());
         }
     }
 
@@ -154,14 +189,7 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
         try {
             context.transactions().runWithRetry(connection -> end(connection, call, result));
         } catch (NotPermitted | InvalidInput | EngineException.NotFound | EngineException.Failed failure) {
-            context.transactions()
-                    .runWithRetry(
-                            connection -> { // a later step has failed, and no user would see that
-                                WaitingStep.find(connection, call.step())
-                                        .orElseThrow(() -> failure)
-                                        .fail(failure.code());
-                                return call;
-                            });
+            tryRaiseIncident(call, failure.code()); // a later step has failed, and no user would see that
         }
     }
 
@@ -198,7 +226,7 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
                 connector.attempts());
     }
 
-    /** Returns whether the call has ended. After an incident it keeps waiting, so that a retry has the same id. */
+    /** Returns whether the call has ended. The retry of an incident has the same id, unless that would repeat the answer. */
     private boolean end(Connection connection, Waiting call, CallResult received) {
         ExchangeRepository exchanges = new ExchangeRepository(connection, call.endpoint());
         Row row = exchanges.lock(call.id(), Direction.OUTBOUND).orElseThrow();
@@ -210,7 +238,9 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
         Optional<ExchangeContent> content = ExchangeContent.decrypt(context.keys(), call.id(), row.content());
         CallResult result = content.isPresent() ? received : CallResult.failed(State.DENIED);
         State state = step.isPresent() ? result.state() : State.CANCELLED;
-        if (step.isPresent() && state != State.ANSWERED && !step.get().isCaught(state.code())) {
+        boolean uncaught =
+                step.isPresent() && state != State.ANSWERED && !step.get().isCaught(state.code());
+        if (uncaught && result.repeatable()) {
             step.get().fail("connector." + state.code());
             return false;
         }
@@ -234,7 +264,16 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
                     .with("exchange", call.id())
                     .with("response", response.isEmpty() ? null : response)
                     .with("peerReceipt", result.receipt().isEmpty() ? null : Sha256.base64Url(result.receipt())));
-            if (state == State.ANSWERED) {
+            if (uncaught) {
+                new CallQueue(events, context.keys(), context.clock().instant())
+                        .add(
+                                row.call(),
+                                call.endpoint(),
+                                row.exchange().operation(),
+                                content.orElseThrow().request(),
+                                subjects);
+                waiting.fail("connector." + state.code());
+            } else if (state == State.ANSWERED) {
                 waiting.complete(row.call().task().toVariables(result.values(), subjects));
             } else {
                 waiting.throwError(state.code());

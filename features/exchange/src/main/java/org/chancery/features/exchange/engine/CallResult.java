@@ -22,11 +22,13 @@ import org.chancery.features.exchange.HttpTransport;
  * @param values the validated response by field
  * @param response what its commitment covers; empty if no response was accepted
  * @param receipt the peer's, verified; otherwise empty
+ * @param repeatable whether the same id may yet get another result
  */
-record CallResult(State state, Map<String, Object> values, Optional<JsonNode> response, String receipt) {
+record CallResult(
+        State state, Map<String, Object> values, Optional<JsonNode> response, String receipt, boolean repeatable) {
 
     static CallResult failed(State state) {
-        return new CallResult(state, Map.of(), Optional.empty(), "");
+        return new CallResult(state, Map.of(), Optional.empty(), "", state != State.ABSENT && state != State.REFUSED);
     }
 
     /** Interprets the reply of a mock, or of a system that is no peer. Keeps only the declared members. */
@@ -40,7 +42,11 @@ record CallResult(State state, Map<String, Object> values, Optional<JsonNode> re
         try {
             Map<String, Object> values = connector.readResponse(parse(reply.body()), validator);
             return new CallResult(
-                    State.ANSWERED, values, Optional.of(toMessage("answered", CaseValueCodec.toPlain(values))), "");
+                    State.ANSWERED,
+                    values,
+                    Optional.of(toMessage("answered", CaseValueCodec.toPlain(values))),
+                    "",
+                    false);
         } catch (InvalidInput invalid) {
             return failed(State.INVALID);
         }
@@ -54,8 +60,11 @@ record CallResult(State state, Map<String, Object> values, Optional<JsonNode> re
             Endpoint peer,
             Exchange request,
             String salt) {
+        if (reply.status() == 409) { // its earlier answer was lost, and no longer holds
+            return new CallResult(State.INVALID, Map.of(), Optional.empty(), "", false);
+        }
         if (reply.status() != 200) {
-            return failed(State.REFUSED);
+            return failed(reply.status() == 422 ? State.INVALID : State.UNAVAILABLE);
         }
         JsonNode answer = parse(reply.body());
         String status = answer.path("status").asText();
@@ -77,7 +86,7 @@ record CallResult(State state, Map<String, Object> values, Optional<JsonNode> re
                     ExchangeContent.commit(salt, message));
             String receipt = answer.path("receipt").asText();
             return (state == State.ANSWERED || sent.isEmpty()) && ExchangeReceipts.proves(peer, receipt, ended)
-                    ? new CallResult(state, values, Optional.of(message), receipt)
+                    ? new CallResult(state, values, Optional.of(message), receipt, false)
                     : failed(State.INVALID);
         } catch (InvalidInput | IllegalArgumentException invalid) {
             return failed(State.INVALID);

@@ -1,17 +1,13 @@
 package org.chancery.features.exchange.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.TemplateDescriptor;
@@ -22,18 +18,15 @@ import org.chancery.engine.expression.StaticType;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseKeyProvider;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseSubjectIds;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.engine.template.TemplateTask;
 import org.chancery.engine.value.CaseValues;
-import org.chancery.features.exchange.Exchange;
-import org.chancery.features.exchange.Exchange.Direction;
-import org.chancery.features.exchange.Exchange.State;
 import org.operaton.bpm.engine.impl.context.Context;
 
 /**
@@ -50,7 +43,6 @@ record ConnectorTask(
         Map<String, String> personalResponse)
         implements TemplateTask {
 
-    private static final int RANDOM_BYTES = 16;
     private static final Property CONNECTOR =
             Property.required("connectorName", TemplateProperties.CODE).withChoices(Connector.SUFFIX);
     private static final Property REQUEST = Property.optional("requestValues", TemplateProperties.MAPPINGS);
@@ -125,42 +117,16 @@ record ConnectorTask(
         Set<String> subjects = personal.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
         boolean getsPersonal = !personalResponse.isEmpty()
                 || declared.response().fields().stream().anyMatch(FormField::personal);
-        enqueue(
-                context,
-                declared,
-                message,
-                subjects.isEmpty() && getsPersonal
-                        ? Set.of(CaseSubjectIds.of(caseEntity).applicant())
-                        : subjects);
-    }
-
-    private void enqueue(ServiceTaskContext context, Connector declared, JsonNode message, Set<String> subjects) {
-        String id = ExchangeRepository.idPrefix(LocalDate.ofInstant(context.now(), ZoneOffset.UTC)) + random();
-        String salt = random();
-        Exchange exchange = new Exchange(
-                id,
-                Direction.OUTBOUND,
-                declared.operation(),
-                State.WAITING,
-                context.now().toEpochMilli(),
-                ExchangeContent.commit(salt, message),
-                "");
-        new ExchangeRepository(context.connection(), declared.endpoint())
-                .insert(new ExchangeRepository.Row(
-                        exchange,
-                        "",
-                        JsonCodec.write(new ExchangeRepository.Call(
-                                context.caseNumber(), context.executionId(), context.definitionId(), this)),
-                        new ExchangeContent(salt, message, null).encrypt(context.keys(), id, subjects)));
-        context.transitions()
-                .add(ExchangeReceipts.describe(
-                        context.transitions().newTransition(ExchangeReceipts.REQUESTED),
-                        declared.endpoint(),
-                        exchange));
-    }
-
-    private static String random() {
-        return HexFormat.of().formatHex(AesGcm.randomBytes(RANDOM_BYTES));
+        if (subjects.isEmpty() && getsPersonal) {
+            subjects = Set.of(CaseSubjectIds.of(caseEntity).applicant());
+            if (context.keys().find(CaseSubjectIds.of(caseEntity).applicant()).isEmpty()) { // as in an ex officio case
+                new CaseKeyProvider(context.keys()).getOrCreate(subjects);
+            }
+        }
+        var call =
+                new ExchangeRepository.Call(context.caseNumber(), context.executionId(), context.definitionId(), this);
+        new CallQueue(context.transitions(), context.keys(), context.now())
+                .add(call, declared.endpoint(), declared.operation(), message, subjects);
     }
 
     /** Returns the variables that a response sets. */

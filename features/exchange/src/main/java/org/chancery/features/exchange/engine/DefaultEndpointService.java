@@ -120,8 +120,7 @@ record DefaultEndpointService(ModuleContext context) implements EndpointService 
                 .service(AccountService.class)
                 .findByUsername(endpoint.account())
                 .filter(account -> account.access().isWorker())
-                .filter(account ->
-                        !account.access().organisation().equals(endpoint.name())) // or it could ask registers directly
+                .filter(account -> account.access().organisation().equals(Endpoint.DEPARTMENT))
                 .map(UserAccount::personId)
                 .filter(person -> endpoints
                         .findByAccount(person)
@@ -132,7 +131,11 @@ record DefaultEndpointService(ModuleContext context) implements EndpointService 
 
     private static void validate(Endpoint endpoint) {
         Authentication method = endpoint.authentication();
-        require(endpoint.name().matches(TemplateProperties.CODE), "name", "endpoint.name");
+        require(
+                endpoint.name().matches(TemplateProperties.CODE)
+                        && !endpoint.name().equals(Endpoint.DEPARTMENT),
+                "name",
+                "endpoint.name");
         require(!endpoint.urls().isEmpty() || !endpoint.account().isEmpty(), "urls", "endpoint.unused");
         require(
                 endpoint.urls().size() <= MAX_URLS

@@ -35,6 +35,7 @@ record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAud
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_TIME = Duration.ofMinutes(10);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(15);
     private static final int ATTEMPTS = 3;
 
     @Override
@@ -77,10 +78,7 @@ record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAud
             for (String id : ids.headSet(last.get(), true)) {
                 Optional<Exchange> own = Optional.ofNullable(ours.get(id));
                 Optional<Exchange> other = Optional.ofNullable(theirs.get(id));
-                if (own.filter(found -> found.at() > began).isEmpty()
-                        && Stream.of(own, other)
-                                .flatMap(Optional::stream)
-                                .noneMatch(side -> side.state() == State.WAITING)) {
+                if (!isInProgress(own, other, began)) {
                     compared++;
                     compare(peer, own, other)
                             .ifPresent(problem -> differences.add(new Difference(
@@ -91,6 +89,18 @@ record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAud
         }
         return new Reconciliation(
                 compared, differences.stream().limit(PAGE_SIZE).toList());
+    }
+
+    /** A call that has waited for long has an incident, and is compared as one without an answer. */
+    private static boolean isInProgress(Optional<Exchange> own, Optional<Exchange> other, long now) {
+        Optional<Exchange> requester =
+                own.filter(ours -> ours.direction() == Direction.OUTBOUND).or(() -> other);
+        return own.filter(ours -> ours.at() > now).isPresent()
+                || requester
+                        .filter(call -> call.direction() == Direction.OUTBOUND
+                                && call.state() == State.WAITING
+                                && Math.abs(now - call.at()) < MAX_WAIT.toMillis())
+                        .isPresent();
     }
 
     private static TreeMap<String, Exchange> byId(List<Exchange> page) {
@@ -149,7 +159,13 @@ record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAud
 
     private boolean isProven(Endpoint peer, Exchange ours) {
         return find(peer.name(), ours.id(), ours.direction())
-                .filter(row -> ExchangeReceipts.proves(peer, row.peerReceipt(), ours))
+                .filter(row ->
+                        context
+                                .transactions()
+                                .run(connection -> new EndpointRepository(connection).findPolicies(peer.name()))
+                                .stream()
+                                .anyMatch(policy ->
+                                        ExchangeReceipts.proves(peer.trusting(policy), row.peerReceipt(), ours)))
                 .isPresent();
     }
 

@@ -3,6 +3,7 @@ package org.chancery.features.exchange.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
@@ -26,6 +28,7 @@ import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.value.CaseValues;
+import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.Direction;
 import org.chancery.features.exchange.Exchange.State;
@@ -43,20 +46,55 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
     private static final Actor OFFICE = new Actor(Actor.NO_APPLICANT, "", Set.of(), Set.of());
 
     @Override
+    public void loadDemoRows(String feed, String rows) {
+        var request = new OfferService.Request(feed, "{\"values\":{\"rows\":" + rows.strip() + "}}", "", "");
+        var exchange = new Exchange(
+                feed, Direction.INBOUND, feed, State.WAITING, 0, FeedRepository.sha256(request.body()), "");
+        ActorContext.runAsEngine(
+                () -> serveOnce(new Submission("demo", exchange, request, "", true, "", Set.of()), connection -> {}));
+    }
+
+    @Override
     public Entry serve(Actor caller, Submission submission) {
+        return ActorContext.runAs(
+                caller,
+                () -> serveOnce(submission, connection -> requireStillAdmitted(connection, caller, submission)));
+    }
+
+    private void requireStillAdmitted(Connection connection, Actor caller, Submission submission) {
+        CatalogueRepository.Declared declared = new CatalogueRepository(connection)
+                .requireOffer(submission.exchange().operation());
+        LocalDate today =
+                LocalDate.ofInstant(context.clock().instant(), context.config().zone());
+        boolean registered = context.isSandbox()
+                || new EndpointRepository(connection)
+                        .requireCaller(caller)
+                        .name()
+                        .equals(submission.endpoint());
+        boolean granted = submission.exchange().state() == State.REFUSED
+                || Offer.parse(declared.file())
+                        .findGrantedFields(connection, declared.process(), submission.endpoint(), today)
+                        .filter(fields -> fields.containsAll(submission.fields()))
+                        .isPresent();
+        if (!registered || !granted) {
+            throw new EngineException.NotCurrent(null);
+        }
+    }
+
+    private Entry serveOnce(Submission submission, Consumer<Connection> check) {
         UUID record = CommandIdContext.nextOrRandom();
         return CommandIdContext.runWith(
                 record,
-                () -> ActorContext.runAs(
-                        caller,
-                        () -> context.transactions()
-                                .runWithRetry(connection -> new ExchangeRepository(connection, submission.endpoint())
-                                        .find(submission.exchange().id(), Direction.INBOUND)
-                                        .map(row -> new Entry(
-                                                row.exchange(),
-                                                row.served().record(),
-                                                row.served().result()))
-                                        .orElseGet(() -> insert(connection, submission, RecordId.format(record))))));
+                () -> context.transactions().runWithRetry(connection -> {
+                    check.accept(connection);
+                    return new ExchangeRepository(connection, submission.endpoint())
+                            .find(submission.exchange().id(), Direction.INBOUND)
+                            .map(row -> new Entry(
+                                    row.exchange(),
+                                    row.served().record(),
+                                    row.served().result()))
+                            .orElseGet(() -> insert(connection, submission, RecordId.format(record)));
+                }));
     }
 
     private Entry insert(Connection connection, Submission submission, String record) {
@@ -83,11 +121,13 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
                 exchange.request(),
                 response);
         new ExchangeRepository(connection, submission.endpoint())
-                .insert(new ExchangeRepository.Row(
-                        served,
-                        submission.peerReceipt(),
-                        JsonCodec.write(new ExchangeRepository.Served(record, result)),
-                        ""));
+                .insert(
+                        new ExchangeRepository.Row(
+                                served,
+                                submission.peerReceipt(),
+                                JsonCodec.write(new ExchangeRepository.Served(record, result)),
+                                ""),
+                        result.getOrDefault(Offer.CASE, "").toString());
         Exchange shown = submission.published()
                 ? served
                 : new Exchange(served.id(), Direction.INBOUND, served.operation(), state, served.at(), "", "");
@@ -107,13 +147,21 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
                 Optional.of(
                         Map.of(Offer.CASE, open(connection, service, offer.form(), validate(offer, values), record)));
             case Offer.Delivery(String message) ->
-                deliver(connection, offer, message, validate(offer, values)) ? Optional.of(Map.of()) : Optional.empty();
+                deliver(connection, submission.endpoint(), offer, message, validate(offer, values))
+                        ? Optional.of(Map.of())
+                        : Optional.empty();
             case Offer.Feed feed -> {
                 List<Map<String, Object>> rows = validateRows(offer, values);
                 String hash = FeedRepository.sha256(submission.request().body());
                 new FeedRepository(connection, offer.name())
                         .add(feed, rows, hash, context.clock().instant(), record);
                 event.with("rows", rows.size())
+                        .with(
+                                "publicKey",
+                                new EndpointRepository(connection)
+                                        .findActive(submission.endpoint())
+                                        .map(Endpoint::publicKey)
+                                        .orElse(null))
                         .withPrivateValue(BATCH, JsonCodec.JSON.convertValue(submission.request(), Map.class));
                 yield Optional.of(Map.of(Offer.ROWS, rows.size()));
             }
@@ -165,12 +213,14 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
                 .apply(connection);
     }
 
-    /** Reaches only processes that were deployed with this offer, and sets only the variables that their event allows. */
-    private boolean deliver(Connection connection, Offer offer, String message, Map<String, Object> values) {
+    /** Reaches only a case that the endpoint has opened or that has called it, in a process of the offer's pack. Sets only the variables that their event allows. */
+    private boolean deliver(
+            Connection connection, String endpoint, Offer offer, String message, Map<String, Object> values) {
         RuntimeService runtime = context.engine().getRuntimeService();
         DeploymentResourceCache files = context.models().files();
         List<ProcessInstance> processes = new CaseRepository(connection)
                 .findByNumber(CaseValues.toText(values.get(Offer.CASE)))
+                .filter(found -> new ExchangeRepository(connection, endpoint).hasCase(found.number()))
                 .map(found -> runtime.createProcessInstanceQuery()
                         .rootProcessInstanceId(found.rootId())
                         .active()

@@ -14,10 +14,10 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.ParsedRecord;
+import org.chancery.engine.gate.ParsedTransition;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.value.CaseValues;
@@ -31,7 +31,6 @@ import org.chancery.features.exchange.engine.CatalogueRepository.Declared;
 import org.chancery.features.exchange.engine.InboundService.Submission;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService;
-import org.chancery.features.registers.engine.RegisterReader;
 
 /** Authenticates and authorises requests on any node. It reads registers itself, so their values never reach the leader. */
 record DefaultOfferService(ModuleContext context) implements OfferService {
@@ -123,11 +122,12 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
         Offer offer = Offer.parse(declared.file());
         JsonNode body = parse(request);
         boolean feed = offer.operation() instanceof Offer.Feed;
-        String salt = feed ? "" : body.path("salt").asText();
+        boolean proven = endpoint.hasLedger() && !feed;
+        String salt = proven ? body.path("salt").asText() : ""; // another system's salt may be guessable
         String commitment = commit(offer, request, body, salt);
         Exchange asked = new Exchange(request.id(), Direction.INBOUND, offer.name(), State.WAITING, 0, commitment, "");
-        String receipt = endpoint.hasLedger() && !feed ? body.path("receipt").asText() : "";
-        if (endpoint.hasLedger() && !feed && (salt.isEmpty() || !ExchangeReceipts.proves(endpoint, receipt, asked))) {
+        String receipt = proven ? body.path("receipt").asText() : "";
+        if (proven && (salt.isEmpty() || !ExchangeReceipts.proves(endpoint, receipt, asked))) {
             throw new NotPermitted("offer.receipt", Map.of());
         }
         context.transactions()
@@ -156,8 +156,10 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
                                 outcome,
                                 answer.isPresent() ? NO_REQUEST : request,
                                 answer.isPresent() ? "" : salt,
-                                feed || !salt.isEmpty(),
-                                receipt));
+                                feed || proven,
+                                receipt,
+                                answer.map(known -> Set.copyOf(known.values().keySet()))
+                                        .orElse(Set.of())));
         requireSameRequest(asked, entry.exchange());
         boolean read = offer.operation() instanceof Offer.Read;
         if (read
@@ -206,7 +208,13 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
 
     /** Returns empty if the leader must execute the request. */
     private Optional<Answer> answer(Actor actor, Endpoint endpoint, Offer offer, String process, JsonNode body) {
-        Optional<Set<String>> granted = findGrantedFields(endpoint, offer, process);
+        Optional<Set<String>> granted = context.transactions()
+                .run(connection -> offer.findGrantedFields(
+                        connection,
+                        process,
+                        endpoint.name(),
+                        LocalDate.ofInstant(
+                                context.clock().instant(), context.config().zone())));
         if (granted.isEmpty()) {
             return Optional.of(Answer.REFUSED);
         }
@@ -246,27 +254,6 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
         }
     }
 
-    /** Returns empty if the endpoint may not call the offer today. */
-    private Optional<Set<String>> findGrantedFields(Endpoint endpoint, Offer offer, String process) {
-        Set<String> fields = offer.form().fields().stream().map(FormField::key).collect(Collectors.toSet());
-        if (offer.peers().contains(endpoint.name())) {
-            return Optional.of(fields);
-        }
-        LocalDate today =
-                LocalDate.ofInstant(context.clock().instant(), context.config().zone());
-        return context.transactions().run(connection -> {
-            RegisterReader registers = new RegisterReader(connection);
-            return registers.findReadable(offer.grants(), process).flatMap(register -> {
-                Map<String, Object> grant = registers.findValues(register.name(), endpoint.name() + ":" + offer.name());
-                if (register.field("fields").isPresent()) {
-                    fields.retainAll(grant.get("fields") instanceof List<?> listed ? listed : List.of());
-                }
-                return Optional.of(fields)
-                        .filter(any -> grant.get("until") instanceof LocalDate until && !until.isBefore(today));
-            });
-        });
-    }
-
     @Override
     public List<Batch> listBatches(Actor actor, String feed, List<String> group, String after) {
         Offer offer = Offer.parse(findOffer(feed).file());
@@ -289,9 +276,11 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
                 context.decryptor());
         Request request =
                 JsonCodec.JSON.convertValue(record.withheld().apply(0).get(DefaultInboundService.BATCH), Request.class);
+        ParsedTransition event = record.transitions().getFirst();
         return new Batch(
                 position,
-                record.transitions().getFirst().text("endpoint"),
+                event.text("endpoint"),
+                event.text("publicKey"),
                 FeedRepository.sha256(request.body()),
                 request);
     }

@@ -12,6 +12,7 @@ import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.EndpointService.Registration;
+import org.chancery.ledger.Sha256;
 
 /** Accesses {@code CH_ENDPOINT} within one transaction of the main shard. */
 record EndpointRepository(Connection connection) {
@@ -32,7 +33,9 @@ record EndpointRepository(Connection connection) {
 
     /** @throws NotPermitted if no endpoint has the user's account */
     Endpoint requireCaller(Actor actor) {
-        return findByAccount(actor.personId()).orElseThrow(() -> new NotPermitted("offer.no-endpoint", Map.of()));
+        return findByAccount(actor.personId())
+                .filter(any -> actor.organisation().equals(Endpoint.DEPARTMENT))
+                .orElseThrow(() -> new NotPermitted("offer.no-endpoint", Map.of()));
     }
 
     Optional<Registration> lock(String name) {
@@ -63,7 +66,20 @@ record EndpointRepository(Connection connection) {
                 name);
     }
 
+    /** Returns the policies that the peer has or once had. */
+    List<String> findPolicies(String name) {
+        return Jdbc.strings(connection, "select POLICY_ from CH_PEER_POLICY where NAME_ = ?", name);
+    }
+
     void activate(Endpoint endpoint, String account) {
+        if (endpoint.hasLedger() && !findPolicies(endpoint.name()).contains(endpoint.policy())) {
+            Jdbc.update(
+                    connection,
+                    "insert into CH_PEER_POLICY (NAME_, HASH_, POLICY_) values (?, ?, ?)",
+                    endpoint.name(),
+                    Sha256.base64Url(endpoint.policy()),
+                    endpoint.policy());
+        }
         Jdbc.update(
                 connection,
                 "update CH_ENDPOINT set ACTIVE_ = ?, ACCOUNT_ = ? where NAME_ = ?",

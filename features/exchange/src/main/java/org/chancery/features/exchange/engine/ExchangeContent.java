@@ -1,8 +1,11 @@
 package org.chancery.features.exchange.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.documents.JointKey;
@@ -20,12 +23,31 @@ import org.chancery.ledger.SubjectKeyStore;
  */
 record ExchangeContent(String salt, JsonNode request, JsonNode response) {
 
+    private static final int EXACT_DIGITS = 15;
+
     /** Returns the HMAC-SHA-256 of a message's canonical JSON (RFC 8785), keyed with the salt's text, in base64url. */
     static String commit(String salt, Object message) {
-        Object parsed = JsonCodec.read(JsonCodec.write(message), Object.class); // as the other side will read it
+        Object parsed = withExactNumbers(JsonCodec.parse(JsonCodec.write(message))); // as the other side will read it
         byte[] mac = Sha256.hmac(
                 salt.getBytes(StandardCharsets.UTF_8), new String(CanonicalJson.write(parsed), StandardCharsets.UTF_8));
         return Base64.getUrlEncoder().withoutPadding().encodeToString(mac);
+    }
+
+    /** RFC 8785 rounds numbers to doubles, so a longer one is written as text in an object with the member {@code $number}. */
+    private static Object withExactNumbers(JsonNode json) {
+        if (json.isNumber()) {
+            BigDecimal number = json.decimalValue().stripTrailingZeros();
+            boolean exact = number.precision() <= EXACT_DIGITS && Math.abs(number.scale()) <= EXACT_DIGITS;
+            return exact ? number : Map.of("$number", number.toString());
+        }
+        if (json.isObject()) {
+            Map<String, Object> members = new HashMap<>();
+            json.forEachEntry((name, value) -> members.put(name, withExactNumbers(value)));
+            return members;
+        }
+        return json.isArray()
+                ? json.valueStream().map(ExchangeContent::withExactNumbers).toList()
+                : JsonCodec.JSON.convertValue(json, Object.class);
     }
 
     /** Returns JSON if there are no subjects, and otherwise a padded ciphertext in base64. */

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
-import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineServices;
 import org.chancery.engine.model.DeploymentExtension;
@@ -15,7 +14,6 @@ import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
 import org.chancery.features.exchange.ConnectorService;
 import org.chancery.features.exchange.EndpointService;
-import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.ExchangeAuditService;
 import org.chancery.features.exchange.OfferService;
 import org.chancery.features.exchange.conformance.ExchangeConformance;
@@ -25,7 +23,6 @@ public final class ExchangeModule
         implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension {
 
     private static final String DEMO_ROWS = ".rows.json";
-    private static final String DEMO = "demo";
 
     @Override
     public String id() {
@@ -64,24 +61,11 @@ public final class ExchangeModule
         new CatalogueRepository(connection).replace(pack);
     }
 
-    /** Loads a feed's rows as one unsigned batch, whose id makes a second load do nothing. */
     @Override
     public void loadDemoData(EngineServices services, String file, String content) {
         if (file.endsWith(DEMO_ROWS)) {
-            String feed = file.substring(0, file.length() - DEMO_ROWS.length());
-            var request = new OfferService.Request(feed, "{\"values\":{\"rows\":" + content.strip() + "}}", "", "");
-            var exchange = new Exchange(
-                    feed,
-                    Exchange.Direction.INBOUND,
-                    feed,
-                    Exchange.State.WAITING,
-                    0,
-                    FeedRepository.sha256(request.body()),
-                    "");
             services.service(InboundService.class)
-                    .serve(
-                            new Actor("p-demo-feed", DEMO, Set.of(), Set.of()),
-                            new InboundService.Submission(DEMO, exchange, request, "", true, ""));
+                    .loadDemoRows(file.substring(0, file.length() - DEMO_ROWS.length()), content);
         }
     }
 

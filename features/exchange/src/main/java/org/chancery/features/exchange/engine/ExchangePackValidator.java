@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
@@ -32,6 +32,12 @@ record ExchangePackValidator(Connection connection, DeploymentExtension.Pack pac
                 .filterBySuffix(Offer.SUFFIX)
                 .forEach((name, file) -> report(findings, name, "", () -> checkOffer(name, Offer.parse(file))));
         if (findings.isEmpty()) {
+            new CatalogueRepository(connection)
+                    .findAll().stream()
+                            .filter(deployed -> deployed.fileName().endsWith(Offer.SUFFIX)
+                                    && pack.processes().contains(deployed.process()))
+                            .forEach(deployed ->
+                                    report(findings, deployed.fileName(), "", () -> checkFeedIsKept(deployed)));
             pack.tasks().forEach(task -> report(findings, task.file(), task.element(), () -> checkTask(task)));
         }
         return findings;
@@ -104,6 +110,7 @@ record ExchangePackValidator(Connection connection, DeploymentExtension.Pack pac
                         "offer.target",
                         read.register());
                 keys.forEach(key -> require(register.orElseThrow().field(key).isPresent(), "exchange.field", key));
+                require(isDeclared(read, offer.peers()), "offer.purpose", read.purpose());
             }
             case Offer.Opening(String service) -> {
                 Optional<ProcessMetadata> process =
@@ -111,23 +118,49 @@ record ExchangePackValidator(Connection connection, DeploymentExtension.Pack pac
                 require(process.isPresent(), "offer.target", service);
                 require(process.get().messaging().fieldsAt(service).equals(Set.copyOf(keys)), "offer.fields", service);
             }
-            case Offer.Delivery(String message) ->
-                require(
-                        pack.files().filterBySuffix(".bpmn").values().stream()
-                                .anyMatch(model ->
-                                        model.matches("(?s).*name=[\"']" + Pattern.quote(message) + "[\"'].*")),
-                        "offer.target",
-                        message);
-            case Offer.Feed feed ->
-                require(
-                        !new FeedRepository(connection, offer.name()).hasRows()
-                                || deployed.map(old -> Offer.parse(old.file())
-                                                .operation()
-                                                .equals(feed))
-                                        .orElse(false),
-                        "offer.feed-changed",
-                        offer.name());
+            case Offer.Delivery(String message) -> {
+                List<Set<String>> accepted = findMessageFields(message);
+                require(!accepted.isEmpty(), "offer.target", message);
+                Set<String> sent =
+                        keys.stream().filter(key -> !key.equals(Offer.CASE)).collect(Collectors.toSet());
+                require(accepted.stream().allMatch(sent::equals), "offer.fields", message);
+            }
+            case Offer.Feed any -> {}
         }
+    }
+
+    private boolean isDeclared(Offer.Read read, List<String> peers) {
+        return pack.files().filterBySuffix(".access").values().stream()
+                .map(file -> CallResult.parse(file).path("access"))
+                .filter(policy -> policy.path("register").asText().equals(read.register()))
+                .map(policy -> policy.path("purposes").path(read.purpose()).path("departments"))
+                .anyMatch(departments -> departments.isArray()
+                        && departments
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList()
+                                .containsAll(peers));
+    }
+
+    /** Returns the {@code messageFields} of each step that waits for the message. */
+    private List<Set<String>> findMessageFields(String message) {
+        return pack.processes().stream()
+                .flatMap(process -> ProcessMetadata.of(pack.files(), process).stream())
+                .flatMap(process ->
+                        process.messaging().findReceivers(message).stream().map(process.messaging()::fieldsAt))
+                .toList();
+    }
+
+    /** Scores that were computed from a feed must stay reproducible. */
+    private void checkFeedIsKept(CatalogueRepository.Declared deployed) {
+        Offer offer = Offer.parse(deployed.file());
+        require(
+                !new FeedRepository(connection, offer.name()).hasRows()
+                        || findFile(deployed.fileName())
+                                .filter(file -> Offer.parse(file).operation().equals(offer.operation()))
+                                .isPresent(),
+                "offer.feed-changed",
+                offer.name());
     }
 
     private Optional<RegisterDeclaration> findOwnRegister(String name) {

@@ -95,12 +95,21 @@ record ExchangeRepository(Connection connection, String endpoint) {
                 prefix + "g"); // the rest of an id is hex
     }
 
-    void insert(Row row) {
+    boolean hasCase(String caseNumber) {
+        return Jdbc.exists(
+                connection,
+                "select 1 from CH_EXCHANGE where CASE_ = ? and ENDPOINT_ = ? limit 1",
+                caseNumber,
+                endpoint);
+    }
+
+    /** @param caseNumber the case that makes the call, or that it has opened; otherwise empty */
+    void insert(Row row, String caseNumber) {
         Exchange exchange = row.exchange();
         Jdbc.update(
                 connection,
                 "insert into CH_EXCHANGE (ENDPOINT_, ID_, DIRECTION_, OPERATION_, STATE_, AT_, REQUEST_, RESPONSE_, PEER_RECEIPT_,"
-                        + " DETAILS_, CONTENT_) values (" + Jdbc.placeholders(11) + ")",
+                        + " DETAILS_, CONTENT_, CASE_) values (" + Jdbc.placeholders(12) + ")",
                 endpoint,
                 exchange.id(),
                 exchange.direction(),
@@ -111,7 +120,8 @@ record ExchangeRepository(Connection connection, String endpoint) {
                 exchange.response(),
                 row.peerReceipt(),
                 row.details(),
-                row.content());
+                row.content(),
+                caseNumber);
     }
 
     void endCall(String id, State state, Instant at, String response, String peerReceipt, String content) {

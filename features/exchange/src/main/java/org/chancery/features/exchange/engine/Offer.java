@@ -1,12 +1,18 @@
 package org.chancery.features.exchange.engine;
 
+import java.sql.Connection;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.json.DeclarationNode;
 import org.chancery.engine.template.TemplateProperties;
+import org.chancery.features.registers.engine.RegisterReader;
 
 /**
  * What a file {@code NAME.offer} declares.
@@ -67,6 +73,27 @@ record Offer(String name, String department, List<String> peers, String grants, 
                 rules.optionalText("grants", TemplateProperties.CODE).orElse(""),
                 form,
                 operation);
+    }
+
+    /**
+     * Returns the fields that an endpoint may get on a day; empty if it may not call the offer.
+     *
+     * @param process the pack's main process, with whose rights the grants are read
+     */
+    Optional<Set<String>> findGrantedFields(Connection connection, String process, String endpoint, LocalDate day) {
+        Set<String> fields = form.fields().stream().map(FormField::key).collect(Collectors.toSet());
+        if (peers.contains(endpoint)) {
+            return Optional.of(fields);
+        }
+        RegisterReader registers = new RegisterReader(connection);
+        return registers.findReadable(grants, process).flatMap(register -> {
+            Map<String, Object> grant = registers.findValues(grants, endpoint + ":" + name);
+            if (register.field("fields").isPresent()) {
+                fields.retainAll(grant.get("fields") instanceof List<?> listed ? listed : List.of());
+            }
+            return Optional.of(fields)
+                    .filter(any -> grant.get("until") instanceof LocalDate until && !until.isBefore(day));
+        });
     }
 
     private static Operation parseOperation(DeclarationNode rules, FormSchema form) {

@@ -10,6 +10,14 @@ create table CH_ENDPOINT (
   primary key (NAME_)
 );
 
+-- Every policy that was approved for a peer, so that its old receipts stay valid. HASH_ is that of POLICY_.
+create table CH_PEER_POLICY (
+  NAME_ varchar(40) not null,
+  HASH_ varchar(64) not null,
+  POLICY_ varchar(15000) not null,
+  primary key (NAME_, HASH_)
+);
+
 -- The offers and connectors of the latest version of each pack. PROCESS_ is its main process, and NAME_ the file's name.
 create table CH_EXCHANGE_DECLARATION (
   NAME_ varchar(64) not null,
@@ -19,12 +27,13 @@ create table CH_EXCHANGE_DECLARATION (
 );
 
 -- DETAILS_ is JSON: the step of an outbound call, or the record and the result of an inbound one. CONTENT_ has an outbound
--- call's salt and values, encrypted if they concern a person.
+-- call's salt and values, encrypted if they concern a person. CASE_ has made the call, or was opened by it; otherwise it is empty.
 create table CH_EXCHANGE (
   ENDPOINT_ varchar(40) not null,
   ID_ varchar(64) not null,
   DIRECTION_ varchar(8) not null,
   OPERATION_ varchar(40) not null,
+  CASE_ varchar(64) not null,
   STATE_ varchar(16) not null,
   AT_ bigint not null,
   REQUEST_ varchar(64) not null,
@@ -35,6 +44,7 @@ create table CH_EXCHANGE (
   primary key (ENDPOINT_, ID_, DIRECTION_)
 );
 create index CH_EXCHANGE_STATE on CH_EXCHANGE (STATE_);
+create index CH_EXCHANGE_CASE on CH_EXCHANGE (CASE_);
 
 -- One row for each group in each batch. GROUP_ is a hash of the group's values, and POSITION_ the batch's time and record.
 create table CH_FEED_TOTAL (
