@@ -61,6 +61,10 @@ class DemoCaseGenerator {
      */
     record Plan(LinkedHashMap<String, Integer> scenarios, LinkedHashMap<String, List<String>> variants) {
 
+        Plan {
+            variants = variants == null ? new LinkedHashMap<>() : variants;
+        }
+
         static Map<String, Plan> byPack() {
             Map<String, Plan> plans = new LinkedHashMap<>();
             ShippedPacks.demoPlans()

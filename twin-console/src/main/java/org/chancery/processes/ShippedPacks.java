@@ -90,10 +90,10 @@ public final class ShippedPacks {
         return withDemoData(bundle(files(name), clock));
     }
 
-    /** Adds the CSV files in the {@code demo} directory of the service's pack. */
+    /** Adds the CSV files and feed rows in the {@code demo} directory of the service's pack. */
     public static ServiceBundle withDemoData(ServiceBundle service) {
         return service.withDemoData(PATHS.stream()
-                .filter(path -> path.matches("[^/]+/demo/.+\\.csv"))
+                .filter(path -> path.matches("[^/]+/demo/.+\\.(csv|rows\\.json)"))
                 .filter(path -> manifest(files(path.split("/")[0])).process().equals(service.name()))
                 .collect(Collectors.toMap(
                         ShippedPacks::fileName, path -> new String(read(path), StandardCharsets.UTF_8))));
