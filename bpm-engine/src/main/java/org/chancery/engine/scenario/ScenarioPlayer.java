@@ -20,6 +20,11 @@ import org.operaton.bpm.engine.ProcessEngine;
 public record ScenarioPlayer(EngineServices services, ProcessEngine engine, Ledger ledger, Clock clock) {
 
     private static final Duration JOB_POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration STEP_POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(20);
+
+    /** The second code occurs if the step opens while the driver is looking for it. */
+    private static final Set<String> STEP_UNAVAILABLE = Set.of("scenario.not-open", "scenario.not-assignee");
 
     private static final Set<SentenceSyntax> CLOCK_CHANGES =
             Set.of(ScenarioSentence.TIME, ScenarioSentence.DAYS, ScenarioSentence.HOURS, ScenarioSentence.MINUTES);
@@ -53,6 +58,24 @@ public record ScenarioPlayer(EngineServices services, ProcessEngine engine, Ledg
                 .lines().stream()
                         .filter(line -> line.sentence().isAction() && !CLOCK_CHANGES.contains(line.sentence()))
                         .toList();
-        actions.stream().limit(Math.max(1, Math.round(actions.size() * share))).forEach(interpreter::execute);
+        actions.stream()
+                .limit(Math.max(1, Math.round(actions.size() * share)))
+                .forEach(line -> executeWhenOpen(interpreter, line));
+    }
+
+    /** Waits for the action's step, which may follow one that ends in the background, such as a connector's call. */
+    private static void executeWhenOpen(ScenarioInterpreter interpreter, ScenarioScript.Line line) {
+        long deadline = System.nanoTime() + STEP_TIMEOUT.toNanos();
+        while (true) {
+            try {
+                interpreter.execute(line);
+                return;
+            } catch (ScenarioStepException failure) {
+                if (!STEP_UNAVAILABLE.contains(failure.code()) || System.nanoTime() - deadline > 0) {
+                    throw failure;
+                }
+                LockSupport.parkNanos(STEP_POLL_INTERVAL.toNanos());
+            }
+        }
     }
 }

@@ -41,6 +41,10 @@ public final class ScenarioStepException extends RuntimeException {
         return thrown instanceof ScenarioStepException failure ? failure : causedBy(thrown, "scenario.refused");
     }
 
+    String code() {
+        return reasons.getFirst().code();
+    }
+
     ScenarioService.Failure toFailure(int line, String text) {
         return new ScenarioService.Failure(line, text, reasons);
     }
