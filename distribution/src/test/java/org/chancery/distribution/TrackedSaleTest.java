@@ -29,6 +29,7 @@ class TrackedSaleTest {
         files.keySet()
                 .removeIf(name -> name.endsWith(ModelFiles.SCENARIO) && !name.matches("(usual|co-owned-home)\\..*"));
         files.merge("co-owned-home.scenario", """
+                the bank executes the orders
                 the tracker shows READ of holderId,holderName by land
                 the tracker shows READ of #bankAccount by bank
                 """, String::concat);
