@@ -14,7 +14,6 @@ import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,11 +22,6 @@ class ExchangePacksTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
     private static final LegalClock LEGAL = LegalClock.china();
-    private static final List<ServiceBundle> BUNDLES = ShippedPacks.bundlesFor("exchange", LEGAL);
-
-    @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
-            CLOCK, BUNDLES, StandardFieldChecks.all(CLOCK, LEGAL), ShippedPacks.findMissing(BUNDLES));
 
     /** @param untraced the rows of access policies and of decisions on personal data, which leave no trace */
     @ParameterizedTest
@@ -39,9 +33,14 @@ class ExchangePacksTest {
     })
     void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name, String untraced) {
         ModelFiles pack = ShippedPacks.files(name);
-        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
-
-        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
+        List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
+        ScenarioService.Report report;
+        // One workbench for each pack, because every deployed service slows down every scenario.
+        try (OfflineWorkbench workbench = new OfflineWorkbench(
+                CLOCK, bundle, StandardFieldChecks.all(CLOCK, LEGAL), ShippedPacks.findMissing(bundle))) {
+            assertThat(workbench.check(pack).errors()).isEmpty();
+            report = workbench.test(pack, Locale.ENGLISH, result -> {});
+        }
 
         assertThat(report.results())
                 .isNotEmpty()
