@@ -33,15 +33,20 @@ export function erasures(receipt, report) {
       const pending = list(erased.pending);
       const withoutCase = erased.type === WITHOUT_CASE;
       const by = withoutCase ? 'erased.household.by' : 'erased.by';
-      const ofSubject = () =>
-        isText(erased.register)
+      const ofSubject = () => {
+        if (erased.kind === 'access-log') return say('erased.access-log', shown);
+        if (erased.kind === 'vault') return say('erased.vault', shown);
+        return isText(erased.register)
           ? say('erased.entry', erased.register, shown)
           : ofHousehold(receipt, transitions.indexOf(erased), shown, say);
+      };
       const lines = [
         withoutCase ? ofSubject() : say('erased', subject, shown),
         say('erased.keys', list(erased.keys) ?? '–'),
         say('erased.ground', ground.startsWith('ground.') ? String(erased.ground ?? '–') : ground),
-        say(by, String(erased.requestedBy ?? '–'), String(erased.confirmedBy ?? '–')),
+        erased.confirmedBy === 'owner'
+          ? say('erased.by-owner')
+          : say(by, String(erased.requestedBy ?? '–'), String(erased.confirmedBy ?? '–')),
         say('erased.purged', list(erased.purged) ?? '–'),
         ...(pending === undefined ? [] : [say('erased.pending', pending)]),
       ];

@@ -21,6 +21,9 @@ public record SubjectErasure(
         List<String> pending)
         implements ErasureService.Progress {
 
+    /** Stands for both the requester and the confirmer when people erase their own vault. */
+    public static final String OWNER = "owner";
+
     /**
      * What is erased. All three values are stored as given and outlive the erasure.
      *

@@ -56,7 +56,10 @@ record ErasureReport(Map<?, ?> transition, String subject, String time, Map<Stri
         lines.add(messages.format("erased.keys", joinList("keys").orElse("–")));
         lines.add(messages.format("erased.ground", messages.reason(text(transition, "ground"))));
         String by = withoutCase ? "erased.household.by" : "erased.by";
-        lines.add(messages.format(by, text(transition, "requestedBy"), text(transition, "confirmedBy")));
+        lines.add(
+                text(transition, "confirmedBy").equals("owner")
+                        ? messages.format("erased.by-owner")
+                        : messages.format(by, text(transition, "requestedBy"), text(transition, "confirmedBy")));
         lines.add(messages.format("erased.purged", joinList("purged").orElse("–")));
         joinList("pending").ifPresent(voters -> lines.add(messages.format("erased.pending", voters)));
         return lines;
@@ -65,6 +68,9 @@ record ErasureReport(Map<?, ?> transition, String subject, String time, Map<Stri
     private String subjectLine(VerifierMessages messages) {
         if (text(transition, "kind").equals("access-log")) {
             return messages.format("erased.access-log", time);
+        }
+        if (text(transition, "kind").equals("vault")) {
+            return messages.format("erased.vault", time);
         }
         if (transition.containsKey("register")) {
             return messages.format("erased.entry", text(transition, "register"), time);

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.chancery.engine.SubjectErasure;
 
 /**
  * Checks the erasures of subject keys that belong to no case: one user requests, another confirms the same terms, and
@@ -58,10 +59,17 @@ final class SubjectErasureChecker {
         Optional<String> violation = switch (step.type()) {
             case REQUESTED -> checkRequest(id, terms.withConfirmer(""));
             case ERASED -> checkExecution(id, terms, step.texts("pending").isEmpty());
-            default -> checkDecision(id, terms, step.type().equals(CONFIRMED));
+            default -> checkDecision(id, terms, step.type().equals(CONFIRMED), isByOwner(step));
         };
         return violation.map(code -> new CheckerFinding(
                 CheckerFinding.Kind.DEVIATION, NAME, step.leaf(), step.number(), "", code, Map.of("erasure", id)));
+    }
+
+    /** Only a vault is erased without a second person. */
+    private static boolean isByOwner(RecordStep step) {
+        return step.text("kind").equals("vault")
+                && step.text("confirmedBy").equals(SubjectErasure.OWNER)
+                && step.text("ground").equals("PERSON_REQUEST");
     }
 
     private Optional<String> checkRequest(String id, ErasureTerms terms) {
@@ -71,7 +79,7 @@ final class SubjectErasureChecker {
         return terms.requestedBy().isEmpty() ? Optional.of("erasure-nobody") : Optional.empty();
     }
 
-    private Optional<String> checkDecision(String id, ErasureTerms terms, boolean confirmed) {
+    private Optional<String> checkDecision(String id, ErasureTerms terms, boolean confirmed, boolean byOwner) {
         ErasureTerms request = open.get(id);
         if (request == null) {
             return Optional.of("erasure-unrequested");
@@ -87,7 +95,7 @@ final class SubjectErasureChecker {
         if (terms.confirmedBy().isEmpty()) {
             return Optional.of("erasure-nobody");
         }
-        return terms.confirmedBy().equals(request.requestedBy())
+        return !byOwner && terms.confirmedBy().equals(request.requestedBy())
                 ? Optional.of("erasure-same-person")
                 : terms.withConfirmer("").differenceTo(request);
     }

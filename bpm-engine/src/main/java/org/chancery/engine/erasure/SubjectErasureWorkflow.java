@@ -3,6 +3,7 @@ package org.chancery.engine.erasure;
 import static org.chancery.engine.erasure.ErasureApprovalPolicy.APPROVAL;
 
 import java.sql.Connection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,11 +15,13 @@ import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.RecordId;
 import org.chancery.engine.SubjectErasure;
 import org.chancery.engine.SubjectErasure.Target;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.CommittedValueResolver;
 import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -116,6 +119,38 @@ public final class SubjectErasureWorkflow extends ErasureExecutor<SubjectErasure
         tryExecute(id);
     }
 
+    /**
+     * Requests, confirms and executes an erasure for the owner of the data, whom no row or record names. Witnesses accept
+     * this only for the kind {@code vault}.
+     *
+     * @param locator finds the target and makes the module's own changes. It may run again after a conflict.
+     */
+    public void eraseForOwner(Function<Connection, Target> locator) {
+        UUID record = CommandIdContext.nextOrRandom();
+        String id = RecordId.format(record);
+        CommandIdContext.runWith(
+                record,
+                () -> ActorContext.runAsEngine(() -> context.transactions().runWithRetry(connection -> {
+                    Instant now = context.clock().instant();
+                    table(connection)
+                            .insertRequest(
+                                    id,
+                                    locator.apply(connection),
+                                    LegalBasis.PERSON_REQUEST,
+                                    SubjectErasure.OWNER,
+                                    now,
+                                    AesGcm.randomBytes(SALT_BYTES));
+                    record(connection, id, "subject-erasure-requested");
+                    table(connection).updateDecision(id, State.CONFIRMED, SubjectErasure.OWNER, now);
+                    record(connection, id, "subject-erasure-confirmed");
+                    return id;
+                })));
+        ActorContext.runAsEngine(() -> {
+            tryExecute(id);
+            return id;
+        });
+    }
+
     /** Returns the subject's erasure that was not declined. */
     public Optional<SubjectErasure> findActive(Connection connection, String subject) {
         return table(connection).findActive(subject);
@@ -175,18 +210,22 @@ public final class SubjectErasureWorkflow extends ErasureExecutor<SubjectErasure
                 .with("kind", kind)
                 .with("erasure", id)
                 .with("ground", erasure.legalBasis().name())
-                .with("requestedBy", RecordDigests.personKey(salt, erasure.requestedBy()))
+                .with("requestedBy", pseudonym(salt, erasure.requestedBy()))
                 .with(
                         "keys",
                         List.of(RecordDigests.personKey(salt, erasure.target().subject())));
         if (erasure.state() == State.CONFIRMED || erasure.state() == State.ERASED) {
-            event.with("confirmedBy", RecordDigests.personKey(salt, erasure.decidedBy()));
+            event.with("confirmedBy", pseudonym(salt, erasure.decidedBy()));
         }
         if (erasure.state() == State.ERASED) {
             event.with("purged", erasure.purged()).with("pending", erasure.pending());
         }
         describer.accept(event, erasure.target());
         CaseEventRecorder.annotate(connection, event);
+    }
+
+    private static String pseudonym(byte[] salt, String person) {
+        return person.equals(SubjectErasure.OWNER) ? person : RecordDigests.personKey(salt, person);
     }
 
     private SubjectErasure lock(Connection connection, String id) {

@@ -3,24 +3,32 @@ package org.chancery.engine.sandbox;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.ledger.SubjectKeyStore;
 
-/** In-memory subject keys for a scenario's fictitious persons. Erasure is not supported. Not thread-safe. */
+/** In-memory subject keys for a scenario's fictitious persons. Not thread-safe. */
 final class SandboxSubjectKeyStore implements SubjectKeyStore {
 
     private static final int KEY_BYTES = 32;
 
     private final SecureRandom random = new SecureRandom();
     private final Map<String, byte[]> keys = new HashMap<>();
+    private final Set<String> erased = new HashSet<>();
 
     void clear() {
+        erased.clear();
         keys.clear();
     }
 
     @Override
     public Map<String, byte[]> createAll(Collection<String> personIds) {
+        if (personIds.stream().anyMatch(erased::contains)) {
+            throw new IllegalStateException("a key was erased");
+        }
         Map<String, byte[]> all = new HashMap<>();
         personIds.forEach(person -> all.put(person, keys.computeIfAbsent(person, unknown -> randomKey())));
         return all;
@@ -39,11 +47,13 @@ final class SandboxSubjectKeyStore implements SubjectKeyStore {
 
     @Override
     public boolean isErased(String personId) {
-        return false;
+        return erased.contains(personId);
     }
 
     @Override
     public PurgeResult eraseAll(Collection<String> personIds) {
-        throw new UnsupportedOperationException("scenarios do not support erasure");
+        personIds.forEach(keys::remove);
+        erased.addAll(personIds);
+        return new PurgeResult(List.of(SandboxEngine.NAME), List.of());
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests conformance checking of erasures that belong to no case. */
@@ -32,6 +33,21 @@ class SubjectErasureCheckerTest {
         assertThat(check(CONFIRMED)).containsExactly("erasure-unrequested");
         assertThat(check(REQUESTED, DECLINED, CONFIRMED)).containsExactly("erasure-unrequested");
         assertThat(check(REQUESTED, CONFIRMED, DECLINED)).containsExactly("erasure-again");
+    }
+
+    @Test
+    void onlyAVaultIsErasedByItsOwnerAlone() {
+        assertThat(checkAlone("vault", "owner", "PERSON_REQUEST")).isEmpty();
+        assertThat(checkAlone("access-log", "owner", "PERSON_REQUEST")).containsExactly("erasure-same-person");
+        assertThat(checkAlone("vault", "ai", "PERSON_REQUEST")).containsExactly("erasure-same-person");
+        assertThat(checkAlone("vault", "owner", "COURT_ORDER")).containsExactly("erasure-same-person");
+    }
+
+    private static List<String> checkAlone(String kind, String person, String ground) {
+        return check(Stream.of(REQUESTED, CONFIRMED, ERASED)
+                .map(record -> record.replaceAll("'(ai|bo)'", "'" + person + "'")
+                        .replace("'COURT_ORDER'", "'%s','kind':'%s'".formatted(ground, kind)))
+                .toArray(String[]::new));
     }
 
     @Test
