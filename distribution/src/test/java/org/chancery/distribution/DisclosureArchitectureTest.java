@@ -16,7 +16,7 @@ import java.util.List;
 class DisclosureArchitectureTest {
 
     private static final String DECRYPTION =
-            "(JointKey|PersonalFieldCipher|Store|DocumentContext|StoredParty|EntryKeys)\\.decrypt.*"
+            "(JointKey|PersonalFieldCipher|Store|DocumentContext|StoredParty|EntryKeys|VaultCipher)\\.decrypt.*"
                     + "|PersonalValueSession\\.open|EntryVersion\\.read"
                     + "|PersonalFieldRepository\\.(findByCase|findAllRows|findListEntries|decryptAll)";
 
@@ -24,7 +24,9 @@ class DisclosureArchitectureTest {
     private static final String GATED = """
             BankExchange CaseDataSubjects CaseDocumentStore CaseFieldReader DefaultIssuedDocumentService
             DefaultRegisterLoadService DefaultRegisterService DefaultUserTaskService DocumentContentReader DocumentContext
-            EntryKeys EntryVersion ExchangeContent AccessLog RecordedFieldDecryptor RegisterStepExecutor StoredParty""";
+            EntryKeys EntryVersion ExchangeContent
+            AccessLog RecordedFieldDecryptor RegisterStepExecutor StoredParty VaultFileStore
+            VaultRepository""";
 
     /** These use the data within the engine, or show it only to the person who entered it or whom it is about. */
     private static final String INTERNAL = """

@@ -47,6 +47,7 @@ public interface ConsentService {
      * @param definitionId the model whose texts {@code purpose.NAME}, {@code register.NAME} and {@code field.KEY} word it
      * @param fields those that the department may ask for
      * @param sensitive those of them that each need a consent of their own
+     * @param vault whether the fields are sections of a vault, to which only {@link VaultService#grant} consents
      */
     record Purpose(
             String register,
@@ -55,6 +56,7 @@ public interface ConsentService {
             List<String> legalBasis,
             List<String> fields,
             Set<String> sensitive,
+            boolean vault,
             String definitionId) {}
 
     record Consent(

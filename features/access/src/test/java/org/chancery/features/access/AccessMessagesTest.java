@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class AccessMessagesTest {
 
     private static final String BUNDLE = new AccessModule().messageBundles().getFirst();
-    private static final Pattern KEY =
-            Pattern.compile("(?<!@Command\\(|value = )\"((?:access|tracker|consents|requests)\\.[a-z.-]+[a-z])\"");
+    private static final Pattern KEY = Pattern.compile(
+            "(?<!@Command\\(|value = )\"((?:access|tracker|consents|requests|vault)\\.[a-z.-]+[a-z])\"");
 
     @Test
     void everyKeyAndEnumValueHasATextInBothLanguages() throws IOException {
@@ -34,6 +34,8 @@ class AccessMessagesTest {
                 KEY.matcher(Files.readString(source)).results().forEach(match -> keys.add(match.group(1)));
             }
         }
+
+        keys.removeAll(Set.of("vault.css", "vault.staff")); // a file name and a prefix
 
         Set<String> english = ResourceBundle.getBundle(BUNDLE, Locale.ENGLISH).keySet();
         assertThat(keys).contains("access.purpose").isSubsetOf(english);

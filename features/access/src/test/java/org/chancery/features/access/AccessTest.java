@@ -441,7 +441,7 @@ class AccessTest {
         return registers().request(DOCTOR, SUMMARIES, key, Set.of(fields), TREATMENT, justification);
     }
 
-    private static void assertCode(String code, Runnable call) {
+    static void assertCode(String code, Runnable call) {
         assertThatThrownBy(call::run)
                 .isInstanceOfSatisfying(
                         EngineException.class,

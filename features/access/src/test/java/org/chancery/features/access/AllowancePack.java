@@ -146,6 +146,7 @@ public final class AllowancePack {
                 new LegalClock(TestCalendar.coveringToday(), LegalClock.SHANGHAI, LegalClock.DEFAULT_CLOSING_TIME);
         List<ServiceBundle> services = List.of(
                 ShippedPacks.demoBundle("data-protection", legal),
+                ShippedPacks.demoBundle("data-vault", legal),
                 new ServiceBundle(SERVICE, files().resources(), Map.of()));
         return new EngineConfig(
                         node,

@@ -1,12 +1,15 @@
 package org.chancery.features.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.features.access.AllowancePack.SUMMARIES;
 import static org.chancery.features.access.AllowancePack.TREATMENT;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,8 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.chancery.engine.Actor;
+import org.chancery.engine.AesGcm;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.ThreeNodeFixture;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.scenario.ScenarioActors;
@@ -86,6 +91,51 @@ class ConsentWithdrawalIT extends ThreeNodeFixture {
         assertThat(portal.service(TrackerService.class).list(patient))
                 .filteredOn(TrackerEntry::disclosed)
                 .hasSizeGreaterThanOrEqualTo(answers.get());
+        assertNodesConsistent();
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void vaultIsFilledOnAStandbyAndNoNodeServesItAfterAFailoverAndItsErasure() {
+        int first = leader();
+        Engine portal = standbys().getFirst();
+        Actor patient = AllowancePack.createCitizen(portal, PATIENT);
+        VaultService vaults = portal.service(VaultService.class);
+        String key = VaultTest.newPublicKey();
+        VaultService.Envelope item = VaultTest.newEnvelope("reports", 64);
+        byte[] file = AesGcm.randomBytes(VaultService.MAX_FILE_BYTES);
+        var request = new VaultService.Request(item.register(), TREATMENT, PATIENT, Set.of("reports"));
+        vaults.registerDepartmentKey(DOCTOR, key);
+        vaults.create(patient, key);
+        vaults.store(patient, key, item, file);
+        vaults.grant(
+                patient,
+                new VaultService.Grant(
+                        item.register(),
+                        TREATMENT,
+                        "hospital",
+                        Set.of("reports"),
+                        1,
+                        key,
+                        Map.of(item.id(), item.sealedKey())));
+
+        Node stopped = nodes.remove(first);
+        stopped.ledgerNode().close();
+        stopped.engine().close();
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> Arrays.equals(vaults.requestFile(DOCTOR, request, item.id()), file));
+        vaults.erase(patient);
+
+        for (Node node : nodes.values()) {
+            assertThatThrownBy(() -> node.engine().service(VaultService.class).requestFile(DOCTOR, request, item.id()))
+                    .isInstanceOf(EngineException.NotPermitted.class);
+        }
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() -> vaults.listErasures(patient).getFirst().erasedAt().isPresent());
+        assertThat(vaults.listErasures(patient).getFirst().pending()).hasSize(1);
         assertNodesConsistent();
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the shipped pack, and checks faulty copies of its policy. */
+/** Runs the shipped packs, and checks faulty copies of their policies. */
 class DataProtectionPackTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
@@ -31,10 +31,12 @@ class DataProtectionPackTest {
     private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
             CLOCK, ShippedPacks.bundlesFor("access", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
 
-    @Test
-    void scenariosPassWithAWitnessAndReachEveryStep() {
-        assertThat(WORKBENCH.check(PACK).errors()).isEmpty();
-        ScenarioService.Report report = WORKBENCH.test(PACK, Locale.ENGLISH, result -> {});
+    @ParameterizedTest
+    @CsvSource({"data-protection, custodian consented emergency otherwise", "data-vault, consented otherwise"})
+    void scenariosPassWithAWitnessAndReachEveryStep(String name, String policyRows) {
+        ModelFiles pack = ShippedPacks.files(name);
+        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
+        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
 
         assertThat(report.results())
                 .isNotEmpty()
@@ -44,7 +46,19 @@ class DataProtectionPackTest {
                 .filteredOn(part -> !report.reached().parts().contains(part))
                 .as("only the rows of a policy leave no trace")
                 .extracting(part -> part.id())
-                .containsExactlyInAnyOrder("custodian", "consented", "emergency", "otherwise");
+                .containsExactlyInAnyOrder(policyRows.split(" "));
+    }
+
+    @Test
+    void vaultNeedsARegisterOfIdentityNumbers() {
+        ModelFiles pack = ShippedPacks.files("data-vault");
+        String register = pack.texts().get("health-vault.register").replace(", \"check\": \"citizen-id\"", "");
+
+        assertThat(WORKBENCH
+                        .check(pack.with(Map.of("health-vault.register", register)))
+                        .errors())
+                .extracting(Finding::code)
+                .contains("access.vault-register");
     }
 
     @ParameterizedTest

@@ -335,6 +335,8 @@ class TrackerIT {
         List<RouteCheck> pages = List.of(
                 new RouteCheck("founder", "my-data", "", ".access-card"),
                 new RouteCheck("founder", "my-consents", "", "#days"),
+                new RouteCheck("founder", "my-vault", "", "chancery-vault[data-state]"),
+                new RouteCheck("doctor", "shared-vaults", "", "chancery-vault[data-state]"),
                 new RouteCheck("doctor", "data-requests", "", "#key"));
 
         RouteCheck.assertCoverPackage(getClass().getPackageName() + ".console", pages);

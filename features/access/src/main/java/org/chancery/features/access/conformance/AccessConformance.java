@@ -3,7 +3,7 @@ package org.chancery.features.access.conformance;
 import java.util.Set;
 import org.chancery.engine.conformance.ConformanceExtension;
 
-/** Declares the event of access logs. The checker of registers adds its entries to the state map. */
+/** Declares the events of access logs and vaults. The checker of registers adds the logs' entries to the state map. */
 public final class AccessConformance implements ConformanceExtension {
 
     @Override
@@ -13,6 +13,6 @@ public final class AccessConformance implements ConformanceExtension {
 
     @Override
     public Set<String> eventsWithoutCase() {
-        return Set.of("access-recorded");
+        return Set.of("access-recorded", "vault-changed", "vault-key-registered");
     }
 }

@@ -17,13 +17,12 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
 import org.chancery.features.access.TrackerService;
 import org.springframework.context.annotation.Configuration;
 
-/** Connects the tracker, consents and requests to the menu, the portal and the tasks of reviewers. */
+/** Connects the tracker, consents, requests and vaults to the menu, the portal and the tasks of reviewers. */
 @Configuration(proxyBeanMethods = false)
 record AccessConsoleModule(AccessScreenContext context) implements ConsoleModule, PortalModule {
 
@@ -42,8 +41,22 @@ record AccessConsoleModule(AccessScreenContext context) implements ConsoleModule
                         ConsentsView.ROUTE,
                         NavigationItem.Group.PERSONAL,
                         "key",
+                        Set.of(Role.APPLICANT)),
+                new NavigationItem(
+                        "vault.title",
+                        VaultView.ROUTE,
+                        NavigationItem.Group.PERSONAL,
+                        "shield",
                         Set.of(Role.APPLICANT))));
-        if (CurrentUser.find().map(user -> hasPurposes(user.account().actor())).orElse(true)) {
+        if (hasPurposes(true)) {
+            items.add(new NavigationItem(
+                    "vault.staff.title",
+                    SharedVaultView.ROUTE,
+                    NavigationItem.Group.WORK,
+                    "shield",
+                    Set.of(Role.CLERK, Role.SUPERVISOR)));
+        }
+        if (hasPurposes(false)) {
             items.add(new NavigationItem(
                     "requests.title",
                     DataRequestView.ROUTE,
@@ -54,9 +67,17 @@ record AccessConsoleModule(AccessScreenContext context) implements ConsoleModule
         return items;
     }
 
-    private boolean hasPurposes(Actor user) {
+    @Override
+    public List<String> stylesheets() {
+        return List.of("vault.css");
+    }
+
+    private boolean hasPurposes(boolean vault) {
         try {
-            return !context.consents().listPurposes(user).isEmpty();
+            return CurrentUser.find()
+                    .map(user -> context.consents().listPurposes(user.account().actor()).stream()
+                            .anyMatch(purpose -> purpose.vault() == vault))
+                    .orElse(true);
         } catch (EngineException unavailable) {
             return false; // the page header reports the outage
         }

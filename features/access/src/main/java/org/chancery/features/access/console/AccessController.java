@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.erasures.ErasureCertificateController;
 import org.chancery.console.shell.DownloadResponses;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.ConsentService.Consent;
@@ -29,6 +30,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @PermitAll
 class AccessController {
+
+    static final String VAULT_CERTIFICATES = "receipts/erasures/vaults/";
 
     private static final String PROOFS = "exports/access-logs/";
 
@@ -116,6 +119,11 @@ class AccessController {
         Map<String, Object> values = new TreeMap<>(answer.values());
         values.replaceAll((field, value) -> RegisterField.toJson(value));
         return new RegisterService.Answer(answer.found(), values, answer.refused());
+    }
+
+    @GetMapping("/" + VAULT_CERTIFICATES + "{id}")
+    ResponseEntity<byte[]> certifyVaultErasure(@PathVariable String id) {
+        return ErasureCertificateController.download(id, context.vaults()::certificate);
     }
 
     private static String orEmpty(String text) {

@@ -12,6 +12,7 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Engine;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.TrackerService;
+import org.chancery.features.access.VaultService;
 import org.chancery.features.registers.RegisterService;
 import org.springframework.stereotype.Component;
 
@@ -31,6 +32,10 @@ record AccessScreenContext(
 
     ConsentService consents() {
         return engine.service(ConsentService.class);
+    }
+
+    VaultService vaults() {
+        return engine.service(VaultService.class);
     }
 
     RegisterService registers() {

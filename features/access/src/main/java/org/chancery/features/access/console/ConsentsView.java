@@ -55,7 +55,9 @@ public class ConsentsView extends AbstractConsoleView {
             active.add(Widgets.emptyState(t("consents.empty")));
         }
         consents.forEach(consent -> active.add(toCard(consent)));
-        List<Purpose> purposes = context.consents().listPurposes(user);
+        List<Purpose> purposes = context.consents().listPurposes(user).stream()
+                .filter(purpose -> !purpose.vault())
+                .toList();
         if (!purposes.isEmpty()) {
             giving.add(new H2(t("consents.give")), createForm(purposes));
         }
@@ -83,13 +85,9 @@ public class ConsentsView extends AbstractConsoleView {
     private SimpleForm createForm(List<Purpose> purposes) {
         SimpleForm form = new SimpleForm(context.errors());
         PurposeChooser chooser = new PurposeChooser(context, purposes, form, "consents");
-        LabelledField days = form.addField(
-                "days",
-                LabelledField.select(
-                        "days", t("consents.days"), t("consents.choose"), DAYS, count -> t("consents.days." + count)));
+        LabelledField days = addDays(form);
         return form.onSubmit(t("consents.submit"), () -> {
             Purpose purpose = chooser.purpose();
-            int count = DAYS.contains(days.value()) ? Integer.parseInt(days.value()) : 0;
             context.consents()
                     .give(
                             CurrentUser.actor(),
@@ -97,9 +95,25 @@ public class ConsentsView extends AbstractConsoleView {
                             purpose.name(),
                             purpose.department(),
                             chooser.fields(),
-                            count);
+                            parseDays(days));
             done("consents.given");
         });
+    }
+
+    static LabelledField addDays(SimpleForm form) {
+        return form.addField(
+                "days",
+                LabelledField.select(
+                        "days",
+                        form.getTranslation("consents.days"),
+                        form.getTranslation("consents.choose"),
+                        DAYS,
+                        count -> form.getTranslation("consents.days." + count)));
+    }
+
+    /** Returns zero, which the engine refuses, if nothing is chosen. */
+    static int parseDays(LabelledField days) {
+        return DAYS.contains(days.value()) ? Integer.parseInt(days.value()) : 0;
     }
 
     private void done(String key) {

@@ -27,7 +27,9 @@ public class DataRequestView extends AbstractConsoleView {
     DataRequestView(AccessScreenContext context) {
         super("requests.title");
         add(new H1(t("requests.title")), Widgets.lead(t("requests.lead")));
-        List<Purpose> purposes = context.consents().listPurposes(CurrentUser.actor());
+        List<Purpose> purposes = context.consents().listPurposes(CurrentUser.actor()).stream()
+                .filter(purpose -> !purpose.vault())
+                .toList();
         if (purposes.isEmpty()) {
             add(Widgets.emptyState(t("requests.empty")));
             return;

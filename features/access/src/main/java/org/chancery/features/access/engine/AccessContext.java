@@ -3,9 +3,12 @@ package org.chancery.features.access.engine;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.chancery.engine.AccountService;
+import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.module.ModuleContext;
 
 /** Gives the module's classes one shard, and this node's replica of the main one. */
@@ -22,6 +25,24 @@ record AccessContext(ModuleContext module) {
     /** Policies, registers, consents and accounts are in the main shard. */
     <T> T readMain(Function<Connection, T> query) {
         return module.shard().replicas().main().read(query);
+    }
+
+    /** Commits a record that names no actor, because its content would then be linked to a person. */
+    boolean writeAnonymously(Consumer<Connection> change) {
+        return ActorContext.runAsEngine(() -> module.transactions().runWithRetry(connection -> {
+            change.accept(connection);
+            return true;
+        }));
+    }
+
+    /** Returns an identity number's active consents. One counts only while its giver is verified with that number. */
+    List<ConsentRepository.Stored> findConsents(Connection main, String identifier) {
+        return keys().find(keys().ofIdentifier(identifier)).stream()
+                .flatMap(log -> new ConsentRepository(main, log).findActive(now()).stream())
+                .filter(stored -> findIdentifier(stored.giver())
+                        .filter(identifier::equalsIgnoreCase)
+                        .isPresent())
+                .toList();
     }
 
     AccountService accounts() {

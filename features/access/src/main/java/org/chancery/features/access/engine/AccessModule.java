@@ -3,6 +3,7 @@ package org.chancery.features.access.engine;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.model.DeploymentExtension;
 import org.chancery.engine.model.DeploymentExtension.Pack;
@@ -13,8 +14,9 @@ import org.chancery.engine.scenario.ScenarioExtension.Sentence;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.LogErasureService;
 import org.chancery.features.access.TrackerService;
+import org.chancery.features.access.VaultService;
 
-/** Connects access policies, logs and consents to the engine. */
+/** Connects access policies, logs, consents and vaults to the engine. */
 public final class AccessModule implements ServiceExtension, DeploymentExtension, ScenarioExtension {
 
     @Override
@@ -28,7 +30,9 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
         AccessLogWriter writer = new AccessLogWriter(context);
         c.services().register(AccessLogService.class, new DefaultAccessLogService(context));
         c.services().register(TrackerService.class, new DefaultTrackerService(context));
-        c.services().register(ConsentService.class, new DefaultConsentService(context));
+        DefaultConsentService consents = new DefaultConsentService(context);
+        c.services().register(ConsentService.class, consents);
+        c.services().register(VaultService.class, new DefaultVaultService(context, consents));
         c.services().register(LogErasureService.class, new DefaultLogErasureService(context));
         c.shard().disclosures().install(() -> new AccessSession(context, writer));
     }
@@ -50,7 +54,8 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
 
     @Override
     public List<Sentence> sentences() {
-        return AccessSentences.ALL;
+        return Stream.concat(AccessSentences.ALL.stream(), VaultSentences.ALL.stream())
+                .toList();
     }
 
     @Override

@@ -25,9 +25,15 @@ import org.chancery.engine.template.TemplateProperties;
  * @param register empty if the policy is about the cases of a service
  * @param service empty if it is about a register
  * @param sensitive the fields that each need a consent of their own
+ * @param vault whether the register's fields are sections of people's vaults
  */
 record AccessPolicy(
-        String register, String service, Map<String, Purpose> purposes, Set<String> sensitive, DmnDecision decision) {
+        String register,
+        String service,
+        Map<String, Purpose> purposes,
+        Set<String> sensitive,
+        boolean vault,
+        DmnDecision decision) {
 
     static final String SUFFIX = ".access";
 
@@ -53,7 +59,7 @@ record AccessPolicy(
     private static DeclarationNode parseRules(String file) {
         return DeclarationNode.parse(file, "access", "access.rule")
                 .object("access")
-                .allowOnly("register service decision purposes sensitive");
+                .allowOnly("register service decision purposes sensitive vault");
     }
 
     /**
@@ -64,6 +70,7 @@ record AccessPolicy(
         DeclarationNode rules = parseRules(file);
         rules.require(rules.has("register") != rules.has("service"), "register");
         rules.require(rules.has("register") || !rules.has("purposes"), "purposes");
+        rules.require(rules.has("register") || !rules.has("vault"), "vault");
         Map<String, Purpose> purposes = new LinkedHashMap<>();
         for (DeclarationNode purpose : rules.objects("purposes")) {
             purpose.allowOnly("departments legalBasis fields")
@@ -89,6 +96,7 @@ record AccessPolicy(
                 rules.optionalText("service", NAME).orElse(""),
                 purposes,
                 Set.copyOf(rules.texts("sensitive", TemplateProperties.VARIABLE)),
+                rules.flag("vault"),
                 decision);
     }
 
@@ -99,6 +107,7 @@ record AccessPolicy(
                     "",
                     Map.of(),
                     Set.of(),
+                    false,
                     DmnModel.parse(in.readAllBytes()).decisions().get("default-policy"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

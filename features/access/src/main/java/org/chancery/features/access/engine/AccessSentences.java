@@ -24,7 +24,7 @@ import org.chancery.features.registers.RegisterService;
 /** The scenario sentences about consents, requests and the applicant's tracker. Lists of fields have commas, without spaces. */
 final class AccessSentences {
 
-    private static final int CONSENT_DAYS = 30;
+    static final int CONSENT_DAYS = 30;
     private static final String NOTHING = "nothing";
     private static final String JUSTIFICATION = "An emergency in a scenario";
 
@@ -67,8 +67,7 @@ final class AccessSentences {
 
     private AccessSentences() {}
 
-    private static Sentence sentence(
-            String english, String chinese, boolean isAction, BiConsumer<Line, ScenarioDriver> step) {
+    static Sentence sentence(String english, String chinese, boolean isAction, BiConsumer<Line, ScenarioDriver> step) {
         return new Sentence(
                 new SentenceWording(english, chinese), isAction, (line, run) -> step.accept(line, run.driver()));
     }
@@ -123,7 +122,7 @@ final class AccessSentences {
         ScenarioAssertion.assertEqual(expected, found.contains(expected) ? expected : found);
     }
 
-    private static Set<String> split(String fields) {
+    static Set<String> split(String fields) {
         return Stream.of(fields.split(","))
                 .filter(field -> !field.equals(NOTHING))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -3,14 +3,26 @@ package org.chancery.features.access.engine;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.access.ConsentService.Consent;
 
 /** Accesses one identity number's rows in {@code CH_CONSENT}, within one transaction. Writers must also append to its log. */
 record ConsentRepository(Connection connection, AccessLog log) {
 
-    /** @param giver the person id of the account that gave it */
-    record Stored(Consent consent, String giver) {}
+    /**
+     * @param giver the person id of the account that gave it
+     * @param departmentKey for a vault, the public key to which its keys are sealed; otherwise empty
+     * @param sealedKeys for a vault, the content keys by item id
+     */
+    record Stored(Consent consent, String giver, String departmentKey, Map<String, String> sealedKeys) {
+
+        boolean isFor(String register, String purpose, String department) {
+            return consent.register().equals(register)
+                    && consent.purpose().equals(purpose)
+                    && consent.department().equals(department);
+        }
+    }
 
     List<Stored> findActive(Instant now) {
         return Jdbc.query(

@@ -18,12 +18,12 @@ import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.authorization.WriteRateLimiter;
-import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerEntry.Kind;
 import org.chancery.features.access.TrackerService;
+import org.chancery.features.access.VaultService.Grant;
 import org.chancery.features.access.engine.AccessLogService.LogId;
 import org.chancery.features.registers.engine.RegisterReader;
 
@@ -54,6 +54,7 @@ record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) im
                                                 purpose.getValue().legalBasis(),
                                                 purpose.getValue().fields(),
                                                 policy.sensitive(),
+                                                policy.vault(),
                                                 new RegisterReader(connection).findDefinitionId(policy.register())))));
     }
 
@@ -75,7 +76,18 @@ record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) im
 
     @Override
     public String give(Actor actor, String register, String purpose, String department, Set<String> fields, int days) {
+        return give(
+                actor, new Grant(register, purpose, department, fields, days, "", Map.of()), false, connection -> {});
+    }
+
+    /**
+     * @param vault whether the purpose must be that of a vault, or must not
+     * @param check runs in the transaction, before anything is written
+     */
+    String give(Actor actor, Grant grant, boolean vault, Consumer<Connection> check) {
         LogId log = requireLog(actor);
+        Set<String> fields = grant.sections();
+        int days = grant.days();
         if (days < 1 || days > MAX_DAYS) {
             throw new InvalidInput("days", "access.consent-days", Map.of("max", MAX_DAYS));
         }
@@ -84,10 +96,11 @@ record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) im
         String id = RecordId.format(record);
         CommandIdContext.runWith(
                 record,
-                () -> write(connection -> {
+                () -> context.writeAnonymously(connection -> {
                     Purpose declared = findPurposes(connection)
                             .filter(found -> List.of(found.register(), found.name(), found.department())
-                                    .equals(List.of(register, purpose, department)))
+                                    .equals(List.of(grant.register(), grant.purpose(), grant.department())))
+                            .filter(found -> found.vault() == vault)
                             .findFirst()
                             .orElseThrow(() -> new InvalidInput("purpose", "access.consent-purpose", Map.of()));
                     if (fields.isEmpty() || !declared.fields().containsAll(fields)) {
@@ -96,20 +109,25 @@ record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) im
                     if (fields.size() > 1 && !Collections.disjoint(fields, declared.sensitive())) {
                         throw new InvalidInput("fields", "access.consent-separate", Map.of());
                     }
+                    check.accept(connection);
                     Instant now = context.now();
                     if (findActive(connection, log).size() >= MAX_CONSENTS) {
                         throw new NotPermitted("access.consent-limit", Map.of("max", MAX_CONSENTS));
                     }
                     Consent consent = new Consent(
                             id,
-                            register,
-                            purpose,
-                            department,
+                            grant.register(),
+                            grant.purpose(),
+                            grant.department(),
                             declared.fields().stream().filter(fields::contains).toList(),
                             now.plus(Duration.ofDays(days)),
                             declared.definitionId());
                     append(connection, actor, log, consent, Kind.CONSENT_GIVEN);
-                    consents(connection, log).insert(new ConsentRepository.Stored(consent, actor.personId()), now);
+                    consents(connection, log)
+                            .insert(
+                                    new ConsentRepository.Stored(
+                                            consent, actor.personId(), grant.departmentKey(), grant.sealedKeys()),
+                                    now);
                 }));
         return id;
     }
@@ -117,22 +135,31 @@ record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) im
     @Override
     public void withdraw(Actor actor, String id) {
         LogId log = requireLog(actor);
-        write(connection -> {
+        context.writeAnonymously(connection -> {
             Consent consent = findActive(connection, log).stream()
                     .filter(found -> found.id().equals(id))
                     .findFirst()
                     .orElseThrow(() -> new AlreadyDone("access.consent-gone", Map.of()));
-            append(connection, actor, log, consent, Kind.CONSENT_WITHDRAWN);
-            consents(connection, log).delete(id);
+            withdraw(connection, actor, log, consent);
         });
     }
 
-    /** The record names no actor, because its entry would then be linked to a person. The entry itself names them. */
-    private boolean write(Consumer<Connection> change) {
-        return ActorContext.runAsEngine(() -> context.module().transactions().runWithRetry(connection -> {
-            change.accept(connection);
-            return true;
-        }));
+    /** Withdraws the consents that share the user's vault, in the caller's transaction. */
+    void withdrawGrants(Connection connection, Actor actor) {
+        context.findIdentifier(actor.personId()).ifPresent(identifier -> {
+            LogId log = context.keys().ofIdentifier(identifier);
+            for (ConsentRepository.Stored stored : context.findConsents(connection, identifier)) {
+                if (stored.giver().equals(actor.personId())
+                        && !stored.sealedKeys().isEmpty()) {
+                    withdraw(connection, actor, log, stored.consent());
+                }
+            }
+        });
+    }
+
+    private void withdraw(Connection connection, Actor actor, LogId log, Consent consent) {
+        append(connection, actor, log, consent, Kind.CONSENT_WITHDRAWN);
+        consents(connection, log).delete(consent.id());
     }
 
     private void append(Connection connection, Actor actor, LogId log, Consent consent, Kind kind) {

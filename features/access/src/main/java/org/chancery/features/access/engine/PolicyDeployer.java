@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.DecisionModel;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.form.FormField;
 import org.chancery.engine.model.DeploymentExtension;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.engine.RegisterReader;
@@ -47,6 +48,14 @@ record PolicyDeployer(DeploymentExtension.Pack pack) {
         String file = pack.files().texts().get(policy.register() + RegisterDeclaration.SUFFIX);
         require(file != null, "access.target", policy.register());
         RegisterDeclaration register = RegisterReader.parse(file);
+        require(
+                !policy.vault()
+                        || register.personal()
+                                && register.field(register.key())
+                                        .filter(FormField::identifiesPerson)
+                                        .isPresent(),
+                "access.vault-register",
+                policy.register());
         Stream.concat(
                         policy.sensitive().stream(),
                         policy.purposes().values().stream().flatMap(purpose -> purpose.fields().stream()))

@@ -18,7 +18,6 @@ import org.chancery.engine.disclosure.DataRequest.Channel;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
-import org.chancery.features.access.ConsentService.Consent;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerEntry.Kind;
 import org.chancery.features.access.TrackerService;
@@ -39,13 +38,13 @@ final class RequestEvaluator {
     private final SubjectResolver subjects;
     private final AccessPolicy policy;
     private final List<String> definitionIds = new ArrayList<>();
-    private final Map<String, List<Consent>> consents = new HashMap<>();
+    private final Map<String, List<ConsentRepository.Stored>> consents = new HashMap<>();
     private final String department;
     private final String purpose;
     private final Optional<AccessPolicy.Purpose> declared;
 
     /** One field of one subject. The subject is empty for a closed field that is not personal. */
-    record Outcome(String field, Optional<String> subject, Optional<String> refusal, Optional<String> consent) {}
+    record Outcome(String field, Optional<String> subject, Optional<String> refusal, List<String> consents) {}
 
     /** @throws NotPermitted if a stated purpose is not declared for the reader's department */
     RequestEvaluator(AccessContext context, Connection connection, DataRequest request) {
@@ -119,54 +118,43 @@ final class RequestEvaluator {
                     .flatMap(outcome -> outcome.refusal().stream())
                     .findFirst();
             ofField.forEach(outcome -> outcomes.add(
-                    refusal.isEmpty() ? outcome : new Outcome(field, outcome.subject(), refusal, Optional.empty())));
+                    refusal.isEmpty() ? outcome : new Outcome(field, outcome.subject(), refusal, List.of())));
         });
         return outcomes;
     }
 
-    /** Relies on a consent only if the policy refuses without it. */
+    /**
+     * Relies on a consent only if the policy refuses without it. A vault is never read without one, and its read relies on
+     * all that cover the field, because each carries keys.
+     */
     private Outcome decide(String field, Optional<String> subject) {
         if (request.channel() == Channel.REQUEST
                 && !declared.orElseThrow().fields().contains(field)) {
-            return new Outcome(field, subject, Optional.of("outside-purpose"), Optional.empty());
+            return new Outcome(field, subject, Optional.of("outside-purpose"), List.of());
         }
         var question = new AccessPolicy.Question(channel(), department, purpose, field, isEmergency());
         ZoneId zone = context.module().config().zone();
-        Optional<String> refusal = policy.findRefusal(question, false, now, zone);
-        Optional<String> consent = refusal.flatMap(any -> subject).flatMap(id -> findConsent(id, field));
-        return consent.isPresent()
-                        && policy.findRefusal(question, true, now, zone).isEmpty()
-                ? new Outcome(field, subject, Optional.empty(), consent)
-                : new Outcome(field, subject, refusal, Optional.empty());
-    }
-
-    private Optional<String> findConsent(String subject, String field) {
-        return consents.computeIfAbsent(subject, this::findConsents).stream()
-                .filter(consent -> consent.register().equals(request.register())
-                        && consent.purpose().equals(purpose)
-                        && consent.department().equals(department)
-                        && consent.fields().contains(field))
-                .map(Consent::id)
-                .findFirst();
-    }
-
-    /**
-     * A consent counts only while its giver is verified with that number. Another shard cannot order its reads with a
-     * withdrawal, so there none counts.
-     */
-    private List<Consent> findConsents(String subject) {
-        Optional<String> identifier = subjects.findIdentifier(subject);
-        return identifier
-                .filter(any -> declared.isPresent() && context.module().shard().isMain())
-                .map(context.keys()::ofIdentifier)
-                .flatMap(context.keys()::find)
-                .stream()
-                .flatMap(log -> new ConsentRepository(connection, log).findActive(now).stream())
-                .filter(stored -> context.findIdentifier(stored.giver())
-                        .filter(identifier.get()::equalsIgnoreCase)
-                        .isPresent())
-                .map(ConsentRepository.Stored::consent)
+        Optional<String> refusal = policy.findRefusal(question, false, now, zone)
+                .or(() -> Optional.of("not-shared").filter(any -> policy.vault()));
+        List<String> relied = refusal.flatMap(any -> subject).stream()
+                .flatMap(id -> consents.computeIfAbsent(id, this::findConsents).stream())
+                .filter(stored -> stored.isFor(request.register(), purpose, department)
+                        && stored.consent().fields().contains(field))
+                .map(stored -> stored.consent().id())
+                .limit(policy.vault() ? Long.MAX_VALUE : 1)
                 .toList();
+        return !relied.isEmpty()
+                        && policy.findRefusal(question, true, now, zone).isEmpty()
+                ? new Outcome(field, subject, Optional.empty(), relied)
+                : new Outcome(field, subject, refusal, List.of());
+    }
+
+    /** Another shard cannot order its reads with a withdrawal, so there no consent counts. */
+    private List<ConsentRepository.Stored> findConsents(String subject) {
+        return subjects.findIdentifier(subject)
+                .filter(any -> declared.isPresent() && context.module().shard().isMain())
+                .map(identifier -> context.findConsents(connection, identifier))
+                .orElse(List.of());
     }
 
     /**
@@ -188,8 +176,7 @@ final class RequestEvaluator {
                 .ifPresent(number -> entries.add(new PendingEntry(
                         context.keys().ofIdentifier(number),
                         describe(outcome, refusal, false),
-                        outcome.consent().filter(any -> refusal.isEmpty()).stream()
-                                .toList())));
+                        refusal.isEmpty() ? outcome.consents() : List.of())));
         if (entries.isEmpty() && request.channel() != Channel.STEP) { // a step's own event already records its read
             String target = AccessPolicy.target(
                     request.register(),

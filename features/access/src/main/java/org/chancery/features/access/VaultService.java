@@ -1,0 +1,149 @@
+package org.chancery.features.access;
+
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.SELF;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
+import org.chancery.engine.SubjectErasure;
+import org.chancery.ledger.Receipt;
+
+/**
+ * Keeps each citizen's vault: items that their browser has encrypted, and that no server can read. A grant is a
+ * {@linkplain ConsentService consent}, and is withdrawn like one. Keys and short ciphertexts are in base64url;
+ * {@code docs/reference/vault.md} has their format. Thread-safe.
+ */
+public interface VaultService {
+
+    int MAX_ITEMS = 50;
+
+    int MAX_PLAIN_FILE_BYTES = 4 << 20;
+
+    /** A file's ciphertext also has a nonce and a tag. */
+    int MAX_FILE_BYTES = MAX_PLAIN_FILE_BYTES + 28;
+
+    /** Returns the sections of all deployed vault registers. */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    List<Section> listSections(Actor owner);
+
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    Optional<Vault> find(Actor owner);
+
+    /** Creates the user's vault. Their identity must be verified. */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    @Command("vault.create")
+    void create(Actor owner, String publicKey);
+
+    /**
+     * @param publicKey the key to which the item is sealed; it must still be the vault's
+     * @param file the file's ciphertext; empty for a text
+     */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    @Command("vault.store")
+    void store(Actor owner, String publicKey, Envelope envelope, byte[] file);
+
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    byte[] readFile(Actor owner, String itemId);
+
+    /** Takes an item out of the vault and its grants. Its ciphertext stays in the ledger until the vault is erased. */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    @Command("vault.remove")
+    void remove(Actor owner, String itemId);
+
+    /**
+     * Gives a consent that carries the keys of the sections' present items.
+     *
+     * @return the consent's id
+     */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    @Command("vault.grant")
+    String grant(Actor owner, Grant grant);
+
+    /** Withdraws all grants and destroys the vault's subject key. The user can then create a new vault. */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    @Command("vault.erase")
+    void erase(Actor owner);
+
+    /** Returns the erasures of the user's earlier vaults, newest first. */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    List<SubjectErasure> listErasures(Actor owner);
+
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    Receipt certificate(Actor owner, String erasureId);
+
+    @Permission(roles = {Role.APPLICANT, Role.CLERK, Role.SUPERVISOR})
+    Optional<String> findDepartmentKey(Actor actor, String department);
+
+    /** Sets the public key of the user's department. Only a supervisor can replace one; earlier grants then no longer open. */
+    @Permission(
+            value = OBJECT,
+            roles = {Role.CLERK, Role.SUPERVISOR})
+    @Command("vault.register-key")
+    void registerDepartmentKey(Actor staff, String publicKey);
+
+    /** Returns what a person shares with the user's department. The read is first recorded in their tracker. */
+    @Permission(
+            value = OBJECT,
+            roles = {Role.CLERK, Role.SUPERVISOR})
+    Answer request(Actor staff, Request request);
+
+    /** Like {@link #request}, for the file of one item. */
+    @Permission(
+            value = OBJECT,
+            roles = {Role.CLERK, Role.SUPERVISOR})
+    byte[] requestFile(Actor staff, Request request, String itemId);
+
+    /** A field of a vault register. The model's text {@code field.NAME} words it. */
+    record Section(String register, String name, String definitionId) {}
+
+    /** @param items oldest first */
+    record Vault(String publicKey, List<Item> items) {}
+
+    /**
+     * What the browser makes of an item.
+     *
+     * @param id 16 random bytes
+     * @param summary the text, or the file's name and type, encrypted with the item's content key
+     * @param sealedKey the content key, sealed to the reader with HPKE
+     */
+    record Envelope(String id, String register, String section, String summary, String sealedKey) {}
+
+    /** @param fileBytes zero for a text */
+    record Item(Envelope envelope, int fileBytes, Instant added) {}
+
+    /**
+     * @param departmentKey the key to which the content keys are sealed; it must still be the department's
+     * @param sealedKeys by item id, for exactly the items in the sections
+     */
+    record Grant(
+            String register,
+            String purpose,
+            String department,
+            Set<String> sections,
+            int days,
+            String departmentKey,
+            Map<String, String> sealedKeys) {}
+
+    /** @param identifier the owner's identity number */
+    record Request(String register, String purpose, String identifier, Set<String> sections) {
+
+        /** Omits the identity number. */
+        @Override
+        public String toString() {
+            return "Request[" + register + "]";
+        }
+    }
+
+    /** @param refused the code of the reason, by section */
+    record Answer(List<SharedItem> items, Map<String, String> refused) {}
+
+    /** @param ownerKey the public key of the item's vault, which is part of its associated data */
+    record SharedItem(String ownerKey, Item item) {}
+}

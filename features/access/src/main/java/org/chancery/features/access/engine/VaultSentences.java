@@ -1,0 +1,132 @@
+package org.chancery.features.access.engine;
+
+import static org.chancery.features.access.engine.AccessSentences.sentence;
+import static org.chancery.features.access.engine.AccessSentences.split;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.scenario.ScenarioAssertion;
+import org.chancery.engine.scenario.ScenarioDriver;
+import org.chancery.engine.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.scenario.ScenarioScript.Line;
+import org.chancery.features.access.VaultService;
+import org.chancery.features.access.VaultService.Envelope;
+
+/** The scenario sentences about vaults. A scenario has no browser, so random bytes stand for keys and ciphertexts. */
+final class VaultSentences {
+
+    private static final int SEALED_KEY_BYTES = 113;
+    private static final int SUMMARY_BYTES = 64;
+
+    static final List<Sentence> ALL = List.of(
+            sentence(
+                    "the applicant stores <fields> in the vault <register>",
+                    "申请人存入 <字段> 至保险箱 <登记簿>",
+                    true,
+                    VaultSentences::store),
+            sentence(
+                    "the applicant shares <fields> of the vault <register> with <department> for <purpose>",
+                    "申请人共享 <字段> 自保险箱 <登记簿> 给 <部门> 用于 <目的>",
+                    true,
+                    VaultSentences::share),
+            sentence(
+                    "sharing <fields> of the vault <register> with <department> for <purpose> is refused with <code>",
+                    "共享 <字段> 自保险箱 <登记簿> 给 <部门> 用于 <目的> 因 <代码> 被拒绝",
+                    false,
+                    VaultSentences::assertRefused),
+            sentence(
+                    "<group> opens <fields> of <key> in the vault <register> for <purpose> and gets <fields>",
+                    "<部门> 打开 <字段> 键 <键> 于保险箱 <登记簿> 用于 <目的> 得到 <字段>",
+                    true,
+                    VaultSentences::open),
+            sentence("the applicant erases the vault", "申请人删除保险箱", true, VaultSentences::erase));
+
+    private VaultSentences() {}
+
+    private static void store(Line line, ScenarioDriver driver) {
+        VaultService vaults = vaults(driver);
+        Actor owner = driver.applicant();
+        if (vaults.find(owner).isEmpty()) {
+            vaults.create(owner, newPublicKey());
+        }
+        String publicKey = vaults.find(owner).orElseThrow().publicKey();
+        for (String section : split(line.argument(0))) {
+            var envelope = new Envelope(
+                    EntryCodec.newId(), line.argument(1), section, random(SUMMARY_BYTES), random(SEALED_KEY_BYTES));
+            vaults.store(owner, publicKey, envelope, new byte[0]);
+        }
+    }
+
+    private static void share(Line line, ScenarioDriver driver) {
+        VaultService vaults = vaults(driver);
+        Actor owner = driver.applicant();
+        Set<String> sections = split(line.argument(0));
+        String department = line.argument(2);
+        if (vaults.findDepartmentKey(owner, department).isEmpty()) {
+            vaults.registerDepartmentKey(driver.environment().actors().apply(department), newPublicKey());
+        }
+        vaults.grant(
+                owner,
+                new VaultService.Grant(
+                        line.argument(1),
+                        line.argument(3),
+                        department,
+                        sections,
+                        AccessSentences.CONSENT_DAYS,
+                        vaults.findDepartmentKey(owner, department).orElseThrow(),
+                        vaults.find(owner).stream()
+                                .flatMap(vault -> vault.items().stream())
+                                .map(VaultService.Item::envelope)
+                                .filter(item ->
+                                        item.register().equals(line.argument(1)) && sections.contains(item.section()))
+                                .collect(Collectors.toMap(Envelope::id, item -> random(SEALED_KEY_BYTES)))));
+    }
+
+    private static void assertRefused(Line line, ScenarioDriver driver) {
+        String code = "nothing";
+        try {
+            share(line, driver);
+        } catch (InvalidInput invalid) {
+            code = invalid.problems().getFirst().code();
+        }
+        ScenarioAssertion.assertEqual(line.argument(4), code);
+    }
+
+    private static void open(Line line, ScenarioDriver driver) {
+        VaultService.Answer answer = vaults(driver)
+                .request(
+                        driver.environment().actors().apply(line.argument(0)),
+                        new VaultService.Request(
+                                line.argument(3), line.argument(4), line.argument(2), split(line.argument(1))));
+        Set<String> sections = new TreeSet<>();
+        answer.items().forEach(shared -> sections.add(shared.item().envelope().section()));
+        ScenarioAssertion.assertEqual(split(line.argument(5)), sections);
+    }
+
+    private static void erase(Line line, ScenarioDriver driver) {
+        vaults(driver).erase(driver.applicant());
+        ScenarioAssertion.assertEqual(
+                ErasureService.State.ERASED,
+                vaults(driver).listErasures(driver.applicant()).getFirst().state());
+    }
+
+    private static String newPublicKey() {
+        byte[] point = AesGcm.randomBytes(65);
+        point[0] = 4; // uncompressed
+        return AccessLog.encode(point);
+    }
+
+    private static String random(int bytes) {
+        return AccessLog.encode(AesGcm.randomBytes(bytes));
+    }
+
+    private static VaultService vaults(ScenarioDriver driver) {
+        return driver.environment().service(VaultService.class);
+    }
+}
