@@ -96,7 +96,7 @@ class ConsentWithdrawalIT extends ThreeNodeFixture {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void vaultIsFilledOnAStandbyAndNoNodeServesItAfterAFailoverAndItsErasure() {
+    void vaultIsFilledOnAStandbyAndNoNodeServesItAfterAFailoverAndItsErasure() throws Exception {
         int first = leader();
         Engine portal = standbys().getFirst();
         Actor patient = AllowancePack.createCitizen(portal, PATIENT);
