@@ -23,10 +23,11 @@ final class SubjectErasureChecker {
     private static final String ERASED = "subject-erased";
 
     /** @param confirmedBy empty until it is confirmed */
-    private record ErasureTerms(String keys, String legalBasis, String requestedBy, String confirmedBy) {
+    private record ErasureTerms(String kind, String keys, String legalBasis, String requestedBy, String confirmedBy) {
 
         static ErasureTerms of(RecordStep step) {
             return new ErasureTerms(
+                    step.text("kind"),
                     String.join(" ", step.texts("keys")),
                     step.text("ground"),
                     step.text("requestedBy"),
@@ -34,7 +35,7 @@ final class SubjectErasureChecker {
         }
 
         ErasureTerms withConfirmer(String person) {
-            return new ErasureTerms(keys, legalBasis, requestedBy, person);
+            return new ErasureTerms(kind, keys, legalBasis, requestedBy, person);
         }
 
         Optional<String> differenceTo(ErasureTerms before) {
@@ -95,7 +96,7 @@ final class SubjectErasureChecker {
         if (terms.confirmedBy().isEmpty()) {
             return Optional.of("erasure-nobody");
         }
-        return !byOwner && terms.confirmedBy().equals(request.requestedBy())
+        return !byOwner && List.of(request.requestedBy(), SubjectErasure.OWNER).contains(terms.confirmedBy())
                 ? Optional.of("erasure-same-person")
                 : terms.withConfirmer("").differenceTo(request);
     }
@@ -110,14 +111,14 @@ final class SubjectErasureChecker {
     void write(CheckerStateWriter out) {
         out.writeStrings(open.keySet());
         open.values()
-                .forEach(terms -> out.writeStrings(
-                        List.of(terms.keys(), terms.legalBasis(), terms.requestedBy(), terms.confirmedBy())));
+                .forEach(terms -> out.writeStrings(List.of(
+                        terms.kind(), terms.keys(), terms.legalBasis(), terms.requestedBy(), terms.confirmedBy())));
     }
 
     void read(CheckerStateReader in) {
         for (String id : in.readStrings()) {
             List<String> terms = in.readStrings();
-            open.put(id, new ErasureTerms(terms.get(0), terms.get(1), terms.get(2), terms.get(3)));
+            open.put(id, new ErasureTerms(terms.get(0), terms.get(1), terms.get(2), terms.get(3), terms.get(4)));
         }
     }
 }

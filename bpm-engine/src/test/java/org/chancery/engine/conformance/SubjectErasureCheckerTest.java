@@ -43,6 +43,18 @@ class SubjectErasureCheckerTest {
         assertThat(checkAlone("vault", "owner", "COURT_ORDER")).containsExactly("erasure-same-person");
     }
 
+    @Test
+    void otherErasureCannotPassAsAVaults() {
+        List<String> records = Stream.of(REQUESTED, CONFIRMED, ERASED)
+                .map(record -> record.replaceAll("'(ai|bo)'", "'owner'")
+                        .replace("'COURT_ORDER'", "'PERSON_REQUEST','kind':'household'"))
+                .toList();
+
+        assertThat(check(records.getFirst(), records.get(1).replace("household", "vault")))
+                .containsExactly("erasure-differs");
+        assertThat(check(REQUESTED, CONFIRMED.replace("'bo'", "'owner'"))).containsExactly("erasure-same-person");
+    }
+
     private static List<String> checkAlone(String kind, String person, String ground) {
         return check(Stream.of(REQUESTED, CONFIRMED, ERASED)
                 .map(record -> record.replaceAll("'(ai|bo)'", "'" + person + "'")

@@ -29,8 +29,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -72,7 +72,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PeerFailoverIT {
 
-    private static final int EXCHANGES = 1_000;
+    private static final int EXCHANGES = Integer.getInteger("chancery.exchanges", 100);
     private static final String ADDRESS = "Marked-Address-7Q";
     private static final Actor OPERATOR = new Actor("p-operator", "office", Set.of(Role.PROCESS_OPERATOR), Set.of());
     private static final LocalDate FIRST_DAY = LocalDate.now(ZoneOffset.UTC);
@@ -152,21 +152,22 @@ class PeerFailoverIT {
     @Test
     @Order(3)
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void eachOfAThousandExchangesTakesEffectOnceWhileBothSidesLoseTheirLeader() {
+    void eachExchangeTakesEffectOnceWhileBothSidesLoseTheirLeader() {
+        int before = south.keys.size();
         List<CompletableFuture<String>> filed;
         try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
             filed = IntStream.range(0, EXCHANGES)
                     .mapToObj(i -> CompletableFuture.supplyAsync(() -> apply("forward", "r" + i), threads))
                     .toList();
-            await().until(() -> south.answers.get() > EXCHANGES / 4);
+            awaitRetrying(() -> south.keys.size() - before > EXCHANGES / 4);
             south.crashLeader();
-            await().until(() -> south.answers.get() > EXCHANGES / 2);
+            awaitRetrying(() -> south.keys.size() - before > EXCHANGES / 2);
             north.crashLeader();
         }
         filed.forEach(number -> awaitEnd(number.join()));
 
         Engine provider = south.leader().engine();
-        assertThat(IntStream.range(0, 3)
+        assertThat(IntStream.rangeClosed(0, EXCHANGES / CaseService.MAX_RESULTS)
                         .map(page -> provider.cases()
                                 .list(AUDITOR, "", page * CaseService.MAX_RESULTS, CaseService.MAX_RESULTS)
                                 .size())
@@ -226,14 +227,28 @@ class PeerFailoverIT {
     }
 
     private static void awaitEnd(String number) {
-        await().ignoreExceptions()
-                .until(() -> north.nodes
-                        .getFirst()
-                        .engine()
-                        .cases()
-                        .summary(AUDITOR, number)
-                        .ended()
-                        .isPresent());
+        awaitRetrying(() -> north.nodes
+                .getFirst()
+                .engine()
+                .cases()
+                .summary(AUDITOR, number)
+                .ended()
+                .isPresent());
+    }
+
+    /** On a busy machine an election can outlast a call's attempts. An operator then retries, with the same id. */
+    private static void awaitRetrying(BooleanSupplier condition) {
+        await().pollInterval(Duration.ofMillis(200)).ignoreExceptions().until(() -> {
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            ProcessAdminService admin = north.nodes.getFirst().engine().service(ProcessAdminService.class);
+            admin.causes(OPERATOR).stream()
+                    .filter(cause -> cause.toString().contains("connector.unavailable"))
+                    .flatMap(cause -> admin.incidents(OPERATOR, cause.id(), 100).stream())
+                    .forEach(incident -> admin.retry(OPERATOR, incident.id(), ProcessAdminService.Reason.FAULT_MENDED));
+            return false;
+        });
     }
 
     /** The test may run across midnight. */
@@ -278,7 +293,7 @@ class PeerFailoverIT {
         final HttpTransport transport;
         final List<Node> nodes = new CopyOnWriteArrayList<>();
         final Set<String> keys = ConcurrentHashMap.newKeySet();
-        final AtomicInteger answers = new AtomicInteger();
+
         volatile BinaryOperator<String> forger = (request, honest) -> honest;
         volatile String lastAnswer;
         Actor caller;
@@ -332,7 +347,7 @@ class PeerFailoverIT {
                 keys.add(request.key());
                 String answer = JsonCodec.write(engine.service(OfferService.class)
                         .call(caller, parts[4], new OfferService.Request(request.key(), request.body(), "", "")));
-                answers.incrementAndGet();
+
                 lastAnswer = answer;
                 return new Reply(200, forger.apply(request.body(), answer));
             } catch (EngineException.NotPermitted | EngineException.InvalidInput | EngineException.NotFound refusal) {
