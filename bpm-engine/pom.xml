@@ -189,6 +189,7 @@
                 <include>org/chancery/engine/*.class</include>
                 <include>org/chancery/engine/cases/*.class</include>
                 <include>org/chancery/engine/fixtures/*</include>
+                <include>org/chancery/engine/gate/LedgerPlaintextFixture.class</include>
                 <include>org/chancery/engine/rest/RestServerFixture*.class</include>
               </includes>
               <excludes>
