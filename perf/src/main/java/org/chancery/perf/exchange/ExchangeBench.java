@@ -38,6 +38,11 @@ public final class ExchangeBench {
     private static final String REGISTER = "health-summaries";
     private static final int PATIENTS = 200;
     private static final int CLIENTS = 64;
+    private static final int WARM_UP_ROUNDS = 2;
+
+    /** Few enough to leave the JIT compiler a core. */
+    private static final int WARM_UP_CLIENTS = 12;
+
     private static final int TARGET = 500;
     private static final Actor DOCTOR = ScenarioActors.named("hospital");
 
@@ -67,13 +72,15 @@ public final class ExchangeBench {
             bench.loadRegister();
             bench.giveConsents();
             List<String> missed = new ArrayList<>();
-            System.out.print("to warm up, ");
-            bench.measure(reads / 2, CLIENTS);
+            for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+                System.out.print("to warm up, ");
+                bench.measure(reads / 2, WARM_UP_CLIENTS);
+            }
             if (bench.measure(reads, CLIENTS) < TARGET) {
                 missed.add(TARGET + " logged reads/s");
             }
             bench.measure(PATIENTS, 1);
-            if (bench.countTrackedReads() != reads / 2 + reads + PATIENTS) {
+            if (bench.countTrackedReads() != reads / 2 * WARM_UP_ROUNDS + reads + PATIENTS) {
                 missed.add("every read is in a tracker");
             }
             missed.addAll(new FeedBench(node.engine()).run());

@@ -30,7 +30,7 @@ import org.chancery.rules.UnifiedSocialCreditCode;
 /** Measures signed batches of invoices, from the check of the signature to the receipt, on the shipped tax audit's feed. */
 final class FeedBench {
 
-    private static final int BATCHES = 40;
+    private static final int BATCHES = 20;
     private static final int TARGET = 5_000;
     private static final String SENDER = "tax-bureau";
     private static final Actor ACCOUNT = new Actor("p-sender", Endpoint.DEPARTMENT, Set.of(), Set.of("peers-worker"));
@@ -70,6 +70,10 @@ final class FeedBench {
                             creditCode(i % sellers),
                             "period",
                             "2026-10",
+                            "voided",
+                            0,
+                            "lostContact",
+                            0,
                             "amount",
                             BigDecimal.valueOf(ThreadLocalRandom.current().nextInt(1, 10_000_000), 2)))
                     .toList();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.expression.DmnDecision;
@@ -20,12 +21,13 @@ import org.chancery.engine.json.DeclarationNode;
 import org.chancery.engine.template.TemplateProperties;
 
 /**
- * What a file {@code NAME.access} declares, with its decision. Immutable.
+ * What a file {@code NAME.access} declares, with its decision. Thread-safe.
  *
  * @param register empty if the policy is about the cases of a service
  * @param service empty if it is about a register
  * @param sensitive the fields that each need a consent of their own
  * @param vault whether the register's fields are sections of people's vaults
+ * @param answers the decision's earlier results; empty if it depends on the time
  */
 record AccessPolicy(
         String register,
@@ -33,13 +35,15 @@ record AccessPolicy(
         Map<String, Purpose> purposes,
         Set<String> sensitive,
         boolean vault,
-        DmnDecision decision) {
+        DmnDecision decision,
+        Optional<Map<List<Object>, Optional<String>>> answers) {
 
     static final String SUFFIX = ".access";
 
     /** Applies where a pack declares nothing. */
     static final AccessPolicy DEFAULT = readDefault();
 
+    private static final int MAX_ANSWERS = 2_000;
     private static final String NAME = "[A-Za-z_][\\w.-]{0,63}";
     private static final String REASON = "[a-z0-9-]{1,64}";
     private static final Set<String> INPUTS =
@@ -97,7 +101,8 @@ record AccessPolicy(
                 purposes,
                 Set.copyOf(rules.texts("sensitive", TemplateProperties.VARIABLE)),
                 rules.flag("vault"),
-                decision);
+                decision,
+                dmn.contains("decisionTime") ? Optional.empty() : Optional.of(new ConcurrentHashMap<>()));
     }
 
     private static AccessPolicy readDefault() {
@@ -108,7 +113,8 @@ record AccessPolicy(
                     Map.of(),
                     Set.of(),
                     false,
-                    DmnModel.parse(in.readAllBytes()).decisions().get("default-policy"));
+                    DmnModel.parse(in.readAllBytes()).decisions().get("default-policy"),
+                    Optional.of(new ConcurrentHashMap<>()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -130,6 +136,17 @@ record AccessPolicy(
      * @throws NotPermitted if the decision cannot be evaluated
      */
     Optional<String> findRefusal(Question question, boolean consent, Instant at, ZoneId zone) {
+        if (answers.isEmpty()) {
+            return evaluate(question, consent, at, zone);
+        }
+        if (answers.get().size() > MAX_ANSWERS) {
+            answers.get().clear();
+        }
+        return answers.get()
+                .computeIfAbsent(List.of(question, consent, zone), key -> evaluate(question, consent, at, zone));
+    }
+
+    private Optional<String> evaluate(Question question, boolean consent, Instant at, ZoneId zone) {
         Map<String, Object> inputs = Map.of(
                 "channel", question.channel(),
                 "department", question.department(),

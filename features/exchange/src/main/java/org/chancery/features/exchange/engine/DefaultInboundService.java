@@ -33,6 +33,7 @@ import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.Direction;
 import org.chancery.features.exchange.Exchange.State;
 import org.chancery.features.exchange.OfferService;
+import org.chancery.ledger.Sha256;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
@@ -48,8 +49,7 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
     @Override
     public void loadDemoRows(String feed, String rows) {
         var request = new OfferService.Request(feed, "{\"values\":{\"rows\":" + rows.strip() + "}}", "", "");
-        var exchange = new Exchange(
-                feed, Direction.INBOUND, feed, State.WAITING, 0, FeedRepository.sha256(request.body()), "");
+        var exchange = new Exchange(feed, Direction.INBOUND, feed, State.WAITING, 0, Sha256.hex(request.body()), "");
         ActorContext.runAsEngine(
                 () -> serveOnce(new Submission("demo", exchange, request, "", true, "", Set.of()), connection -> {}));
     }
@@ -152,7 +152,7 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
                         : Optional.empty();
             case Offer.Feed feed -> {
                 List<Map<String, Object>> rows = validateRows(offer, values);
-                String hash = FeedRepository.sha256(submission.request().body());
+                String hash = Sha256.hex(submission.request().body());
                 new FeedRepository(connection, offer.name())
                         .add(feed, rows, hash, context.clock().instant(), record);
                 event.with("rows", rows.size())

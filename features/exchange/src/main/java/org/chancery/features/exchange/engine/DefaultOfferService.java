@@ -31,6 +31,7 @@ import org.chancery.features.exchange.engine.CatalogueRepository.Declared;
 import org.chancery.features.exchange.engine.InboundService.Submission;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService;
+import org.chancery.ledger.Sha256;
 
 /** Authenticates and authorises requests on any node. It reads registers itself, so their values never reach the leader. */
 record DefaultOfferService(ModuleContext context) implements OfferService {
@@ -191,7 +192,7 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
     /** Without a salt, a hash of a read would reveal a guessable key, also after an erasure. */
     private static String commit(Offer offer, Request request, JsonNode body, String salt) {
         if (salt.isEmpty()) {
-            return offer.operation() instanceof Offer.Read ? "" : FeedRepository.sha256(request.body());
+            return offer.operation() instanceof Offer.Read ? "" : Sha256.hex(request.body());
         }
         try {
             return ExchangeContent.commit(salt, body.<ObjectNode>deepCopy().retain("values", "fields"));
@@ -278,11 +279,7 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
                 JsonCodec.JSON.convertValue(record.withheld().apply(0).get(DefaultInboundService.BATCH), Request.class);
         ParsedTransition event = record.transitions().getFirst();
         return new Batch(
-                position,
-                event.text("endpoint"),
-                event.text("publicKey"),
-                FeedRepository.sha256(request.body()),
-                request);
+                position, event.text("endpoint"), event.text("publicKey"), Sha256.hex(request.body()), request);
     }
 
     /** Returns a service whose commands go to the leader. */

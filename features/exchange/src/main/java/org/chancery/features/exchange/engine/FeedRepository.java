@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,10 +26,6 @@ record FeedRepository(Connection connection, String feed) {
         return Sha256.base64Url(JsonCodec.write(values.stream()
                 .map(value -> value == null ? "" : CaseValues.toText(value).strip())
                 .toList()));
-    }
-
-    static String sha256(String text) {
-        return HexFormat.of().formatHex(Sha256.of(text));
     }
 
     static String recordOf(String position) {
@@ -80,7 +75,7 @@ record FeedRepository(Connection connection, String feed) {
                             .forEachEntry((key, value) -> sums.merge(key, value.decimalValue(), BigDecimal::add));
                 });
         Map<String, Object> totals = new HashMap<>(sums);
-        totals.put("hash", sha256(hashes.toString()));
+        totals.put("hash", Sha256.hex(hashes.toString()));
         return totals;
     }
 
