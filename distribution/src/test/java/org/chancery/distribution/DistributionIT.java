@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.ledger.PortAllocator;
@@ -22,6 +23,7 @@ import org.chancery.testkit.GeneratedPage;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the unpacked distribution outside the repository, on a runtime without development tools. */
@@ -39,6 +41,7 @@ class DistributionIT {
     private Path javaHome = JDK;
 
     @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // it starts a JVM for each pack
     void runsANodeAndVerifiesItsReceipt() throws Exception {
         run(0, GeneratedPage.repositoryRoot().resolve("chancery"), "dist", "--no-build", "--output", directory);
         run(0, "tar", "-xzf", find("chancery-*.tar.gz"), "--strip-components=1");

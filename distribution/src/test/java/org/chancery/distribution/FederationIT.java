@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -79,12 +79,12 @@ class FederationIT {
             assertThat(Files.readString(directory.resolve("city-hall/log.vkey")))
                     .isNotEqualTo(Files.readString(directory.resolve("civil-affairs/log.vkey")));
 
-            Map<String, Object> variables = new HashMap<>();
-            CLAIM.forEach((field, value) -> variables.put(field, Map.of("value", value, "type", "String")));
-            await().untilAsserted(() -> send(request(
-                            port, "founder", "/engine-rest/process-definition/key/provident-fund/start")
-                    .headers("Content-Type", "application/json", "Idempotency-Key", "claim")
-                    .POST(HttpRequest.BodyPublishers.ofString(JsonCodec.write(Map.of("variables", variables))))));
+            await().untilAsserted(() -> submit("founder", "process-definition/key/provident-fund/start", CLAIM));
+            String task = send(request(port, "auditor", "/engine-rest/task?taskDefinitionKey=identify"))
+                    .at("/0/id")
+                    .asText();
+            await().untilAsserted(
+                            () -> submit("fund", "task/" + task + "/complete", Map.of("identification", "accept")));
 
             await().untilAsserted(
                             () -> assertThat(reconcile(port, "civil-affairs")).isEqualTo(1));
@@ -105,6 +105,14 @@ class FederationIT {
                 nodes.forEach(ProcessHandle::destroyForcibly);
             }
         }
+    }
+
+    private void submit(String user, String path, Map<String, String> form) {
+        Map<String, Object> variables = new TreeMap<>();
+        form.forEach((field, value) -> variables.put(field, Map.of("value", value)));
+        send(request(port, user, "/engine-rest/" + path)
+                .headers("Content-Type", "application/json", "Idempotency-Key", "federation-" + user)
+                .POST(HttpRequest.BodyPublishers.ofString(JsonCodec.write(Map.of("variables", variables)))));
     }
 
     /** Returns the number of exchanges, none of which may differ. The test may run across midnight. */
@@ -129,7 +137,7 @@ class FederationIT {
     private JsonNode send(HttpRequest.Builder request) {
         HttpResponse<String> response = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .join();
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
         return JsonCodec.parse(response.body());
     }
 

@@ -26,14 +26,13 @@ import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.sla.CaseSlaClock;
+import org.chancery.engine.template.ErrorEventFinder;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.delegate.BpmnError;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
-import org.operaton.bpm.engine.impl.bpmn.helper.BpmnProperties;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
-import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 
 /** A service task handler's view of its case within the current transaction, with more access for a module's tasks. */
 public final class ServiceTaskContext implements ServiceTaskHandler.Context {
@@ -137,22 +136,7 @@ public final class ServiceTaskContext implements ServiceTaskHandler.Context {
      * @param otherwise returned if none does, to reject the whole command
      */
     public RuntimeException error(String code, EngineException otherwise) {
-        return isCaught((ExecutionEntity) execution, code) ? new BpmnError(code) : otherwise;
-    }
-
-    /** Returns whether an event around the execution, or around one of its callers, catches the BPMN error. */
-    public static boolean isCaught(ExecutionEntity execution, String code) {
-        for (ExecutionEntity at = execution;
-                at != null;
-                at = at.getProcessInstance().getSuperExecution()) {
-            for (ScopeImpl scope = at.getActivity(); scope != null; scope = scope.getFlowScope()) {
-                if (scope.getProperties().get(BpmnProperties.ERROR_EVENT_DEFINITIONS).stream()
-                        .anyMatch(event -> event.catchesError(code))) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return ErrorEventFinder.isCaught((ExecutionEntity) execution, code) ? new BpmnError(code) : otherwise;
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.cases.ServiceTaskContext;
 import org.chancery.engine.persistence.Jdbc;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
@@ -60,7 +59,7 @@ public record WaitingStep(String executionId, String caseNumber, String rootId, 
 
     /** Returns whether an event of the model catches this BPMN error. */
     public boolean isCaught(String errorCode) {
-        return ServiceTaskContext.isCaught(externalTask().getExecution(), errorCode);
+        return ErrorEventFinder.isCaught(externalTask().getExecution(), errorCode);
     }
 
     /** Ends the step with a BPMN error that {@linkplain #isCaught is caught}. */

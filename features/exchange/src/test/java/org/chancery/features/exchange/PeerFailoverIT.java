@@ -391,7 +391,7 @@ class PeerFailoverIT {
         void executeBypassingGate(String change) throws SQLException {
             for (Node node : nodes) {
                 try (Connection connection = DriverManager.getConnection(
-                                new H2Directory(node.directory().resolve("engine/h2")).url(), "sa", "");
+                                new H2Directory(node.directory().resolve("engine")).url(), "sa", "");
                         Statement statement = connection.createStatement()) {
                     statement.execute(change);
                 }
