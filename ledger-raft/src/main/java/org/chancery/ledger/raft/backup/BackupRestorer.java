@@ -346,8 +346,7 @@ final class BackupRestorer {
     private static void initRaftTerm(long term, RaftGroupId group, List<VoterDirectory> voters) {
         for (VoterDirectory voter : voters) {
             Path current = new RaftGroupStorage(voter, group).logDirectory();
-            DataFiles.createOwnerOnly(current.getParent(), current);
-            DataFiles.writeDurably(RaftLogFiles.voteFile(current), ("term=" + term + "\nvotedFor=\n"));
+            RaftLogFiles.writeTerm(current, term);
         }
     }
 }

@@ -76,6 +76,16 @@ record VoterLauncher(
                 && keyStorage.checkStateLost(!SubjectKeyStateMachine.isInitialized(directory));
         ledgerStorage.repair(store.lastApplied().index());
         keyStorage.repair(SubjectKeyStateMachine.applied(directory).getIndex());
+        if (!newcomer) {
+            ledgerStorage.resumeAfter(
+                    store.lastApplied().term(),
+                    List.copyOf(membership.group(ledgerStorage.group(), false).getPeers()));
+        }
+        if (!keyGroupNewcomer) {
+            keyStorage.resumeAfter(
+                    SubjectKeyStateMachine.applied(directory).getTerm(),
+                    List.copyOf(membership.group(keyStorage.group(), false).getPeers()));
+        }
         initSideLedgerProgress(membership, newcomer, established.test(ledgerStorage.group()));
         Set<String> voters = new HashSet<>(ledgerStorage.voters());
         voters.addAll(keyStorage.voters());

@@ -54,6 +54,20 @@ public record RaftGroupStorage(VoterDirectory directory, RaftGroupId group) {
     }
 
     /**
+     * Prepares a new Raft log for a group in which every voter has kept its state but lost its log. Raft would start again
+     * at term 1, and a state machine fails on an entry whose term is below that of its state. Does nothing if the term is
+     * stored, or there is no state.
+     *
+     * @param appliedTerm the term of the last entry that the state includes
+     */
+    public void resumeAfter(long appliedTerm, List<RaftPeer> voters) {
+        if (appliedTerm > 0 && !hasVoteRecord()) {
+            RaftLogFiles.writeTerm(logDirectory(), appliedTerm);
+            RaftLogFiles.writeVoters(logDirectory(), voters);
+        }
+    }
+
+    /**
      * Makes the log loadable: truncates a torn tail, and drops the log if it ends before the voter's state.
      *
      * @param applied Raft index of the last entry that the state includes

@@ -126,6 +126,12 @@ public final class RaftLogFiles {
         return current.resolve("raft-meta");
     }
 
+    /** Stores a term without a vote, so that the next leader uses a later one. */
+    public static void writeTerm(Path current, long term) {
+        DataFiles.createOwnerOnly(current.getParent(), current);
+        DataFiles.writeDurably(voteFile(current), "term=" + term + "\nvotedFor=\n");
+    }
+
     /** Reads the voters of the last stored configuration before Raft starts; empty if there is none. */
     public static Set<String> readVoters(Path current) {
         Path file = current.resolve(CONFIGURATION_FILE);

@@ -112,8 +112,7 @@ public final class SideLedgerRegistry implements AutoCloseable {
                 Optional.of(directory.name()).filter(this::isShard).map(witnesses);
         LogStore store = LogStore.open(directory.store());
         try {
-            RaftGroup initialGroup = initialGroup(
-                    directory, group, established, store.lastApplied().index());
+            RaftGroup initialGroup = initialGroup(directory, group, established, store.lastApplied());
             CheckpointSigner signer = new CheckpointSigner(
                     () -> key.get().forOrigin(origin(directory.name())),
                     store,
@@ -141,11 +140,20 @@ public final class SideLedgerRegistry implements AutoCloseable {
 
     /** Returns the group's initial configuration, as far as this voter may assume one. */
     private RaftGroup initialGroup(
-            SideLedgerDirectory directory, RaftGroupId group, Predicate<RaftGroupId> established, long applied) {
+            SideLedgerDirectory directory,
+            RaftGroupId group,
+            Predicate<RaftGroupId> established,
+            LogStore.RaftPosition applied) {
         RaftGroupStorage storage = new RaftGroupStorage(slot.directory(), group);
         Optional<List<String>> initialVoters = directory.initialVoters();
-        boolean newcomer = initialVoters.isEmpty() && established.test(group) && storage.checkStateLost(applied < 0);
-        storage.repair(applied);
+        boolean newcomer =
+                initialVoters.isEmpty() && established.test(group) && storage.checkStateLost(applied.index() < 0);
+        storage.repair(applied.index());
+        if (!newcomer && initialVoters.isEmpty()) {
+            storage.resumeAfter(
+                    applied.term(),
+                    List.copyOf(membership.get().group(group, false).getPeers()));
+        }
         initialVoters.ifPresent(ids -> storage.bootstrap(membership.get().peers(ids)));
         return initialVoters
                 .map(ids -> RaftGroup.valueOf(group, membership.get().peers(ids)))

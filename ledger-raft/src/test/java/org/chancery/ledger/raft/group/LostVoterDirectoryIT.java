@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.chancery.ledger.LedgerException;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -146,8 +147,15 @@ class LostVoterDirectoryIT {
 
     @Test
     void groupRestoredWithoutRaftLogsContinues() throws IOException {
+        try (LocalVoterGroup group =
+                VoterGroupFixture.start(data, 20)) { // so that the state ends in a later term than 1
+            VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "first");
+            VoterGroupFixture.retry(() ->
+                    group.ledger().writableTerm().orElseThrow(() -> new LedgerException.NoQuorum("no leader yet")));
+        }
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
             VoterGroupFixture.appendWithRetry(group.ledger(), 30);
+            VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "second");
             VoterGroupFixture.awaitEqualHeads(group);
         }
         for (int voter = 1; voter <= 3; voter++) {
@@ -156,6 +164,8 @@ class LostVoterDirectoryIT {
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
             assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
                     .isEqualTo(30);
+            VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "third");
+            assertThat(group.subjectKeys().find("second")).isPresent();
             VoterGroupFixture.awaitEqualHeads(group);
         }
     }
