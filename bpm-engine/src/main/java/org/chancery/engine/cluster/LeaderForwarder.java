@@ -49,6 +49,9 @@ public final class LeaderForwarder implements ServiceInvoker {
     /** A stopped or partitioned leader does not respond, so the leader is looked up again after this time. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
+    /** A command with a file gets more time: each retry would send the file again. */
+    private static final int MIN_BYTES_PER_MILLI = 1_000;
+
     /** Time limit while the leader is unchanged. A command may wait for keys and for its record. */
     private static final Duration MAX_EXECUTION_TIME = Duration.ofSeconds(30);
 
@@ -184,9 +187,10 @@ public final class LeaderForwarder implements ServiceInvoker {
     }
 
     private byte[] send(String leader, UUID id, ServiceCall call) {
+        byte[] request = CommandCodec.encode(id, call, executor.latestTerm());
+        Duration timeout = REQUEST_TIMEOUT.plusMillis(request.length / MIN_BYTES_PER_MILLI);
         try {
-            return members.request(
-                    leader, TOPIC, CommandCodec.encode(id, call, executor.latestTerm()), REQUEST_TIMEOUT);
+            return members.request(leader, TOPIC, request, timeout);
         } catch (LedgerException e) {
             throw new NoResponseException(leader, e);
         }

@@ -27,6 +27,10 @@ public interface TrackerService {
     @Permission(SELF)
     List<TrackerEntry> list(Actor actor);
 
+    /** Like {@link #list}, without a limit. */
+    @Permission(SELF)
+    List<TrackerEntry> listAll(Actor actor);
+
     /** Returns the user's logs, including empty ones, since their emptiness can be proven too. */
     @Permission(SELF)
     List<Log> listLogs(Actor actor);

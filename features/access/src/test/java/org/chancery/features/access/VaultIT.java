@@ -35,6 +35,7 @@ import org.chancery.console.api.LogKeyFile;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AesGcm;
+import org.chancery.engine.DocumentService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.features.access.VaultService.Envelope;
@@ -175,6 +176,8 @@ class VaultIT {
                         "pre-admission",
                         Map.of("citizenId", IDENTIFIER),
                         UUID.randomUUID().toString());
+        byte[] referral = "%PDF-1.4 referral".getBytes(UTF_8);
+        engine.service(DocumentService.class).attach(actor("founder"), number, "referral.pdf", referral);
         Page phone = open("founder", "my-vault");
         phone.locator("#vault-code").fill(hospitalCode);
         press(phone, "Unlock");
@@ -190,6 +193,14 @@ class VaultIT {
 
         assertThat(export.at("/profile/verifiedIdentifier").asString()).isEqualTo(IDENTIFIER);
         assertThat(export.at("/cases/0").toString()).contains(number, IDENTIFIER);
+        assertThat(export.at("/cases/0/attachments/0/content").binaryValue()).isEqualTo(referral);
+        assertThat(export.at("/certificates").isArray()).isTrue();
+        assertThat(export.at("/registers").toString())
+                .contains(
+                        "焦虑障碍",
+                        "{\"register\":\"disqualified-persons\",\"custodian\":\"amr\",\"withheld\":true,\"versions\":[]}")
+                .as("has no other person's entry")
+                .doesNotContain("430102198809120125");
         assertThat(export.at("/tracker").toString()).contains("CONSENT_WITHDRAWN");
         assertThat(export.at("/vault/0/text").asString()).isEqualTo(ALLERGY);
         assertThat(Base64.getDecoder().decode(export.at("/vault/2/content").asString()))

@@ -28,6 +28,7 @@ import org.chancery.features.access.VaultService.Item;
 import org.chancery.ledger.Sha256;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -148,7 +149,7 @@ class VaultPanel extends HtmlContainer {
                 Widgets.muted(getTranslation("vault.added", context.time().dateTime(item.added(), getLocale()))));
         view.getElement().setAttribute("data-item", json.toString());
         if (item.fileBytes() > 0) {
-            view.getElement().setAttribute("data-url", serve(file));
+            view.getElement().setAttribute("data-url", serve(out -> out.write(file.get())));
             view.add(createForm("download", "vault.download"));
         }
         view.add(actions);
@@ -164,13 +165,13 @@ class VaultPanel extends HtmlContainer {
     }
 
     /** Returns the handler of a URL that is private to the session. */
-    static ElementRequestHandler serve(Supplier<byte[]> content) {
+    static ElementRequestHandler serve(StreamingResponseBody content) {
         return (request, response, session, owner) -> {
             response.setHeader("Cache-Control", "no-store");
             try {
-                byte[] bytes = content.get();
+
                 response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
-                response.getOutputStream().write(bytes);
+                content.writeTo(response.getOutputStream());
             } catch (EngineException.NotFound | EngineException.NotPermitted gone) {
                 response.setStatus(HttpStatus.NOT_FOUND.value());
             } catch (EngineException unavailable) {

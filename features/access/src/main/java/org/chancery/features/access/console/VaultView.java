@@ -83,8 +83,8 @@ public class VaultView extends AbstractConsoleView {
         export.getElement()
                 .setAttribute(
                         "data-url",
-                        VaultPanel.serve(() -> PersonalDataExport.collect(context, CurrentUser.actor())
-                                .toJson()));
+                        VaultPanel.serve(out -> PersonalDataExport.collect(context, CurrentUser.actor())
+                                .writeTo(out)));
         panel.add(new H2(t("vault.export.title")), export);
         vault.ifPresent(found -> panel.add(createErasure(found)));
         panel.add(listCertificates(vaults.listErasures(user)));

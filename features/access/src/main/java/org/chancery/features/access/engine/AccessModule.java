@@ -11,13 +11,15 @@ import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.scenario.ScenarioExtension;
 import org.chancery.engine.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateExtension;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.LogErasureService;
 import org.chancery.features.access.TrackerService;
 import org.chancery.features.access.VaultService;
 
 /** Connects access policies, logs, consents and vaults to the engine. */
-public final class AccessModule implements ServiceExtension, DeploymentExtension, ScenarioExtension {
+public final class AccessModule implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension {
 
     @Override
     public String id() {
@@ -50,6 +52,11 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
     @Override
     public void onDeployed(Connection connection, Pack pack) {
         new PolicyDeployer(pack).deploy(connection);
+    }
+
+    @Override
+    public List<TaskTemplate> taskTemplates() {
+        return List.of(CheckIdentityTask.TEMPLATE);
     }
 
     @Override

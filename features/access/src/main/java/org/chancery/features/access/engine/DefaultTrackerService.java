@@ -46,7 +46,17 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
 
     @Override
     public List<TrackerEntry> list(Actor actor) {
-        return toEntries(read(findLogIds(Optional.of(actor.personId()), context.findIdentifier(actor.personId()))));
+        return listOwn(actor, MAX_ENTRIES);
+    }
+
+    @Override
+    public List<TrackerEntry> listAll(Actor actor) {
+        return listOwn(actor, Integer.MAX_VALUE);
+    }
+
+    private List<TrackerEntry> listOwn(Actor actor, int limit) {
+        return toEntries(
+                read(findLogIds(Optional.of(actor.personId()), context.findIdentifier(actor.personId())), limit));
     }
 
     private List<LogId> findLogIds(Optional<String> account, Optional<String> identifier) {
@@ -55,13 +65,17 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
                 .toList();
     }
 
-    /** Of a read that is in several logs, it keeps the entry in the first. */
     private List<Details> read(List<LogId> ids) {
+        return read(ids, MAX_ENTRIES);
+    }
+
+    /** Of a read that is in several logs, it keeps the entry in the first. The limit applies to each log. */
+    private List<Details> read(List<LogId> ids, int limit) {
         Map<String, Details> byId = new LinkedHashMap<>();
         for (ShardReplica shard : shards()) {
             ids.stream()
                     .flatMap(id -> keysOf(shard).find(id).stream())
-                    .flatMap(log -> query(shard, rows -> rows.findLatest(log, MAX_ENTRIES)).stream())
+                    .flatMap(log -> query(shard, rows -> rows.findLatest(log, limit)).stream())
                     .map(row -> row.content().details())
                     .forEach(details -> byId.putIfAbsent(details.entry().id(), details));
         }

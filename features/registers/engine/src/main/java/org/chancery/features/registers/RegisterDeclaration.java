@@ -17,6 +17,7 @@ import org.chancery.engine.form.FormField;
  * @param fileHash the field with the SHA-256 of a file in lower-case hex, against which readers can check their copy
  * @param writers the processes of other packs that may write
  * @param readers the processes of other packs that may read personal values, or a closed register
+ * @param subjectAccess whether people get their own entry of a personal register when they export their data
  * @param overrideHolds the processes that may write an entry that another case holds
  * @param invariants FEEL conditions by name, which every version must meet
  */
@@ -30,6 +31,7 @@ public record RegisterDeclaration(
         Optional<String> fileHash,
         Set<String> writers,
         Set<String> readers,
+        boolean subjectAccess,
         Set<String> overrideHolds,
         SortedMap<String, String> invariants,
         List<DocumentType> documents) {
@@ -64,6 +66,11 @@ public record RegisterDeclaration(
 
     public boolean personal() {
         return visibility == Visibility.PERSONAL;
+    }
+
+    /** Returns whether it is a personal register whose keys are identity numbers. */
+    public boolean listsPeople() {
+        return personal() && field(key).filter(FormField::identifiesPerson).isPresent();
     }
 
     public Optional<DocumentType> document(String name) {

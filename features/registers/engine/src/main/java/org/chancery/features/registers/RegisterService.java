@@ -1,6 +1,7 @@
 package org.chancery.features.registers;
 
 import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.SELF;
 import static org.chancery.engine.Permission.Check.TWIN;
 
 import java.time.Instant;
@@ -94,6 +95,13 @@ public interface RegisterService {
     @Permission(OBJECT)
     Answer request(Actor actor, String register, String key, Set<String> fields, String purpose, String justification);
 
+    /**
+     * Returns what each register that {@linkplain RegisterDeclaration#listsPeople lists people} has under the user's
+     * verified identity number. Returns nothing if their identity has not been verified.
+     */
+    @Permission(SELF)
+    List<OwnEntry> listOwn(Actor actor);
+
     /** Returns whether a case holds the entry. */
     @Permission(OBJECT)
     boolean isHeld(Actor actor, String register, String key);
@@ -116,6 +124,12 @@ public interface RegisterService {
      * @param custodian whether the user belongs to the custodian
      */
     record Register(RegisterDeclaration declaration, String definitionId, boolean custodian) {}
+
+    /**
+     * @param withheld whether the user must ask the custodian. It does not reveal whether there is an entry.
+     * @param versions newest first; empty if withheld
+     */
+    record OwnEntry(String register, String custodian, boolean withheld, List<Entry> versions) {}
 
     /** What created a version. */
     enum Change {

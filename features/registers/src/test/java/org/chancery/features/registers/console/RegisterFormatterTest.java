@@ -36,6 +36,7 @@ class RegisterFormatterTest {
                         Optional.empty(),
                         Set.of(),
                         Set.of(),
+                        false,
                         Set.of(),
                         new TreeMap<>(),
                         List.of()),

@@ -46,6 +46,7 @@ final class DeclarationParser {
             "fileHash",
             "writers",
             "readers",
+            "subjectAccess",
             "overrideHolds",
             "invariants",
             "documents");
@@ -70,7 +71,9 @@ final class DeclarationParser {
         if (visibility.equals("personal")) {
             rules.fieldNames()
                     .forEachRemaining(name -> require(
-                            name.matches("key|visibility|custodian|readers"), "declaration.personal-rule", name));
+                            name.matches("key|visibility|custodian|readers|subjectAccess"),
+                            "declaration.personal-rule",
+                            name));
         }
         RegisterDeclaration declaration = new RegisterDeclaration(
                 form.id(),
@@ -84,10 +87,15 @@ final class DeclarationParser {
                         .map(JsonNode::asText),
                 names(rules, "writers"),
                 names(rules, "readers"),
+                rules.path("subjectAccess").booleanValue(),
                 names(rules, "overrideHolds"),
                 invariants(rules.path("invariants")),
                 documents(rules.path("documents"), form));
         validate(declaration);
+        require(
+                !rules.has("subjectAccess") || rules.get("subjectAccess").isBoolean() && declaration.listsPeople(),
+                "declaration.subject-access",
+                "");
         return declaration;
     }
 

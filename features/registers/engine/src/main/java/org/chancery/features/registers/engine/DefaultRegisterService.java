@@ -17,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.disclosure.DataRequest;
@@ -214,6 +215,41 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     }
 
     @Override
+    public List<OwnEntry> listOwn(Actor actor) {
+        return context.shard()
+                .replicas()
+                .main()
+                .services()
+                .service(AccountService.class)
+                .findByPersonId(actor.personId())
+                .map(account -> account.profile().verifiedIdentifier())
+                .filter(identifier -> !identifier.isEmpty())
+                .map(identifier -> context.transactions()
+                        .run(connection -> new DeclarationRepository(connection)
+                                .findAll().stream()
+                                        .filter(declared ->
+                                                declared.declaration().listsPeople())
+                                        .map(declared -> toOwnEntry(connection, declared, actor, identifier))
+                                        .toList()))
+                .orElse(List.of());
+    }
+
+    /** The tracker does not list people's reads of their own data, so this does not pass the disclosure gate. */
+    private OwnEntry toOwnEntry(Connection connection, Declared declared, Actor actor, String identifier) {
+        RegisterDeclaration register = declared.declaration();
+        if (!register.subjectAccess()) {
+            return new OwnEntry(register.name(), register.custodian(), true, List.of());
+        }
+        EntryRepository entries = new EntryRepository(connection, register.name());
+        String reference = new EntryKeys(register, context.keys(), entries)
+                .locate(identifier, context.config().checks());
+        List<Entry> versions = entries.history(reference, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
+                .map(entry -> toEntry(entry, declared, actor, Set.of(), true))
+                .toList();
+        return new OwnEntry(register.name(), register.custodian(), false, versions);
+    }
+
+    @Override
     public boolean isHeld(Actor actor, String register, String key) {
         return read(
                 actor,
@@ -367,12 +403,17 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     }
 
     private static Entry toEntry(EntryVersion entry, Declared declared, Actor actor, Set<String> refused) {
+        return toEntry(entry, declared, actor, refused, declared.isCustodian(actor));
+    }
+
+    private static Entry toEntry(
+            EntryVersion entry, Declared declared, Actor actor, Set<String> refused, boolean withPersonal) {
         Map<String, Object> values = new TreeMap<>(entry.values());
         values.keySet().removeAll(refused);
         Set<String> withheld = new TreeSet<>(refused);
         Set<String> erased = new TreeSet<>();
         for (String field : entry.personal().keySet()) {
-            if (declared.isCustodian(actor) && !refused.contains(field)) {
+            if (withPersonal && !refused.contains(field)) {
                 entry.read(field).ifPresentOrElse(value -> values.put(field, value), () -> erased.add(field));
             } else {
                 withheld.add(field);

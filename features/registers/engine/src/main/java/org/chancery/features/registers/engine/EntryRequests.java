@@ -40,7 +40,7 @@ record EntryRequests(RegisterDeclaration register, DataRequest.Reader reader, Ch
     DataRequest ofPerson(
             String key, Collection<String> names, Set<String> subjects, Map<String, FieldValidator> checks) {
         Map<String, String> identifiers = new HashMap<>();
-        if (register.field(register.key()).filter(FormField::identifiesPerson).isPresent()) {
+        if (register.listsPeople()) {
             subjects.forEach(subject -> identifiers.put(
                     subject, checks.get(FormField.CITIZEN_ID).normalize(key).strip()));
         }
