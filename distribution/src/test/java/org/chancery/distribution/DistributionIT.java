@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.ledger.PortAllocator;
@@ -23,7 +22,6 @@ import org.chancery.testkit.GeneratedPage;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the unpacked distribution outside the repository, on a runtime without development tools. */
@@ -41,7 +39,6 @@ class DistributionIT {
     private Path javaHome = JDK;
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.MINUTES) // it starts a JVM for each pack
     void runsANodeAndVerifiesItsReceipt() throws Exception {
         run(0, GeneratedPage.repositoryRoot().resolve("chancery"), "dist", "--no-build", "--output", directory);
         run(0, "tar", "-xzf", find("chancery-*.tar.gz"), "--strip-components=1");
@@ -68,12 +65,14 @@ class DistributionIT {
                 pack -> Files.exists(pack.resolve("pack.json")))) {
             List<Path> all = new ArrayList<>();
             packs.forEach(all::add);
-            assertThat(all)
+            Object[] command = Stream.concat(Stream.of(chancery, "service", "test"), all.stream())
+                    .toArray();
+            String output = run(0, command);
+            assertThat(output).doesNotContain(" INFO ", ".bpmn: warning: No scenario");
+            assertThat(output.lines())
+                    .filteredOn(line -> line.contains(" 0 failed"))
                     .isNotEmpty()
-                    .allSatisfy(pack -> assertThat(run(0, chancery, "service", "test", pack))
-                            .doesNotContain(" INFO ")
-                            .contains(" 0 failed")
-                            .doesNotContain(".bpmn: warning: No scenario"));
+                    .hasSameSizeAs(all);
         }
 
         String receipt = receiptFromNewNode(chancery);

@@ -53,8 +53,11 @@ final class ServiceCommand {
     /** A pack and the office in which to try it. */
     static final class SandboxOptions {
 
-        @Parameters(paramLabel = "DIR", description = DIRECTORY_HELP)
-        private Path directory;
+        @Parameters(
+                paramLabel = "DIR",
+                arity = "1..*",
+                description = "The pack's directory. Several packs are tried one after another.")
+        private List<Path> directories;
 
         @Option(
                 names = "--with",
@@ -116,7 +119,16 @@ final class ServiceCommand {
 
     private int checkAnd(SandboxOptions options, BiPredicate<OfflineWorkbench, PackReportPrinter> next)
             throws IOException {
-        PackDirectory pack = PackDirectory.read(options.directory, terminal);
+        boolean passed = true;
+        for (Path directory : options.directories) {
+            passed &= checkAnd(PackDirectory.read(directory, terminal), options, next);
+        }
+        return passed ? ExitCodes.OK : ExitCodes.NEGATIVE;
+    }
+
+    private boolean checkAnd(
+            PackDirectory pack, SandboxOptions options, BiPredicate<OfflineWorkbench, PackReportPrinter> next)
+            throws IOException {
         List<PackDirectory> toCheck = new ArrayList<>();
         for (Path dependency : options.dependencies) {
             toCheck.add(PackDirectory.read(dependency, terminal));
@@ -138,9 +150,7 @@ final class ServiceCommand {
             boolean valid = toCheck.stream()
                     .allMatch(
                             each -> new PackReportPrinter(each, terminal).printFindings(workbench.check(each.files())));
-            return valid && next.test(workbench, new PackReportPrinter(pack, terminal))
-                    ? ExitCodes.OK
-                    : ExitCodes.NEGATIVE;
+            return valid && next.test(workbench, new PackReportPrinter(pack, terminal));
         }
     }
 
