@@ -46,9 +46,9 @@ class FederationIT {
             "amount",
             "60000.00",
             "memberName",
-            "陈示例",
+            "马示例",
             "citizenId",
-            "50010319920518336X",
+            "650102199003074516",
             "fundAccount",
             "500100000001",
             "unitNumber",
@@ -96,7 +96,7 @@ class FederationIT {
                     .findFirst()
                     .orElseThrow();
             JsonNode evidence = send(request(port, "auditor", "/api/exchange/endpoints/civil-affairs/evidence/" + id));
-            assertThat(evidence.at("/content/response/values").toString()).isEqualTo("{\"married\":true}");
+            assertThat(evidence.at("/content/response/values").toString()).isEqualTo("{\"married\":false}");
             assertThat(evidence.path("peerReceipt").asText()).contains("civil-affairs.chancery.local/main");
         } finally {
             List<ProcessHandle> nodes = federation.descendants().toList();
