@@ -47,6 +47,7 @@ public interface ConsentService {
      * @param definitionId the model whose texts {@code purpose.NAME}, {@code register.NAME} and {@code field.KEY} word it
      * @param fields those that the department may ask for
      * @param sensitive those of them that each need a consent of their own
+     * @param needsConsent whether a consent changes what the policy allows. Otherwise the law alone permits the reads.
      * @param vault whether the fields are sections of a vault, to which only {@link VaultService#grant} consents
      */
     record Purpose(
@@ -56,6 +57,7 @@ public interface ConsentService {
             List<String> legalBasis,
             List<String> fields,
             Set<String> sensitive,
+            boolean needsConsent,
             boolean vault,
             String definitionId) {}
 

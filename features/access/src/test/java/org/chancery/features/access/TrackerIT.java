@@ -168,7 +168,7 @@ class TrackerIT {
         patient.navigate("my-data");
         checkBothLanguages(patient, "tracker", ".access-card");
         Locator read = patient.locator(".access-card:has(button)");
-        assertThat(read).containsText(Pattern.compile("District Hospital asked.*Allergies.*Medical treatment.*Art 13"));
+        assertThat(read).containsText(Pattern.compile("District Hospital got.*Allergies.*Medical treatment.*Art 13"));
         read.locator("button").press("Enter");
         assertThat(read.locator("textarea")).isFocused();
         read.locator("textarea").fill("I was not at the hospital");
@@ -266,6 +266,11 @@ class TrackerIT {
     @Order(5)
     void proofVerifiesOfflineAndRevealsAHiddenOrChangedEntry(@TempDir Path directory) throws Exception {
         Page page = open("founder", "my-data");
+        page.locator("#department").selectOption("hospital");
+        page.waitForURL("**department=hospital");
+        assertThat(page.locator(".access-card h2").first()).containsText("District Hospital");
+        assertThat(page.locator(".access-card:not(:has-text('District Hospital'))"))
+                .hasCount(0);
         Path file = page.waitForDownload(
                         () -> page.getByText("proof for your identity number").click())
                 .path();

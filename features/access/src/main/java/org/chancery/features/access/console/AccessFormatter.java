@@ -66,7 +66,7 @@ record AccessFormatter(MessageBundles messages, Map<String, String> texts, Optio
     String law(List<String> provisions) {
         return provisions.stream()
                 .map(law -> texts.getOrDefault("law." + law, law))
-                .collect(Collectors.joining("; "));
+                .collect(Collectors.joining(message("tracker.law.separator")));
     }
 
     String reason(String code) {

@@ -1,8 +1,10 @@
 package org.chancery.features.access.console;
 
+import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
@@ -39,6 +41,10 @@ public class ConsentsView extends AbstractConsoleView {
         super("consents.title");
         this.context = context;
         add(new H1(t("consents.title")), Widgets.lead(t("consents.lead")), feedback, active, giving);
+        add(
+                new H2(t("consents.other")),
+                new Paragraph(t("consents.other.text")),
+                new Paragraph(new Anchor(TrackerView.ROUTE, t("tracker.title"))));
         show();
     }
 
@@ -56,7 +62,7 @@ public class ConsentsView extends AbstractConsoleView {
         }
         consents.forEach(consent -> active.add(toCard(consent)));
         List<Purpose> purposes = context.consents().listPurposes(user).stream()
-                .filter(purpose -> !purpose.vault())
+                .filter(purpose -> purpose.needsConsent() && !purpose.vault())
                 .toList();
         if (!purposes.isEmpty()) {
             giving.add(new H2(t("consents.give")), createForm(purposes));

@@ -1,5 +1,6 @@
 package org.chancery.features.access.console;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -8,6 +9,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
@@ -25,7 +27,7 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService;
 
-/** Shows a person who has read their data, and lets them object. The URL holds the {@code page}. */
+/** Shows a person who has read their data, and lets them object. The URL holds the {@code department}, and the entry at which the page starts, so new reads do not move it. */
 @Route(TrackerView.ROUTE)
 @RolesAllowed("APPLICANT")
 public class TrackerView extends AbstractConsoleView implements BeforeEnterObserver {
@@ -43,39 +45,66 @@ public class TrackerView extends AbstractConsoleView implements BeforeEnterObser
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        int page = event.getLocation()
-                .getQueryParameters()
-                .getSingleParameter("page")
-                .filter(text -> text.matches("\\d{1,4}"))
-                .map(Integer::parseInt)
+        QueryParameters query = event.getLocation().getQueryParameters();
+        String department = query.getSingleParameter("department")
+                .filter(code -> code.matches("[\\w-]{1,40}"))
+                .orElse("");
+        List<TrackerEntry> all = context.tracker().list(CurrentUser.actor());
+        List<TrackerEntry> entries = all.stream()
+                .filter(entry -> department.isEmpty() || entry.department().equals(department))
+                .toList();
+        int first = query.getSingleParameter("from")
+                .map(entries.stream().map(TrackerEntry::id).toList()::indexOf)
+                .filter(index -> index > 0)
                 .orElse(0);
-        List<TrackerEntry> entries = context.tracker().list(CurrentUser.actor());
         List<TrackerService.Log> logs = context.tracker().listLogs(CurrentUser.actor());
         removeAll();
         add(new H1(t("tracker.title")), Widgets.lead(t("tracker.lead")));
         if (logs.stream().noneMatch(TrackerService.Log::byIdentifier)) {
             add(Widgets.styled(new Paragraph(t("tracker.unverified")), "inset"));
         }
+        add(createFilter(all, department));
         if (entries.isEmpty()) {
             add(Widgets.emptyState(t("tracker.empty")));
         }
-        entries.stream()
-                .skip((long) page * PAGE_SIZE)
-                .limit(PAGE_SIZE)
-                .map(this::toCard)
-                .forEach(this::add);
+        entries.stream().skip(first).limit(PAGE_SIZE).map(this::toCard).forEach(this::add);
         Div pager = Widgets.box("pager");
-        if (page > 0) {
-            pager.add(new Anchor(ROUTE + "?page=" + (page - 1), t("tracker.newer")));
+        String url = ROUTE + "?department=" + department + "&from=";
+        if (first > 0) {
+            pager.add(new Anchor(
+                    first > PAGE_SIZE ? url + entries.get(first - PAGE_SIZE).id() : url, t("tracker.newer")));
         }
-        if (entries.size() > (page + 1) * PAGE_SIZE) {
-            pager.add(new Anchor(ROUTE + "?page=" + (page + 1), t("tracker.older")));
+        if (entries.size() > first + PAGE_SIZE) {
+            pager.add(new Anchor(url + entries.get(first + PAGE_SIZE).id(), t("tracker.older")));
         }
         add(pager, new H2(t("tracker.proof")), new Paragraph(t("tracker.proof.text")));
         logs.forEach(log -> add(new Paragraph(Widgets.downloadLink(
                 AccessController.proofPath(log),
                 t(log.byIdentifier() ? "tracker.proof.identifier" : "tracker.proof.account")
                         + (log.shard().equals(ShardRegistry.MAIN) ? "" : " (" + log.shard() + ")")))));
+        add(new H2(t("vault.export.title")), new Paragraph(new Anchor(VaultView.ROUTE, t("tracker.export"))));
+    }
+
+    private Component createFilter(List<TrackerEntry> entries, String chosen) {
+        List<String> departments = entries.stream()
+                .map(TrackerEntry::department)
+                .distinct()
+                .sorted()
+                .toList();
+        LabelledField filter = LabelledField.select(
+                "department",
+                t("tracker.filter"),
+                t("tracker.filter.all"),
+                departments,
+                code -> code.equals("public") ? t("tracker.filter.public") : Widgets.departmentName(this, code));
+        filter.setValue(chosen);
+        filter.onChange(() ->
+                filter.getUI().ifPresent(ui -> ui.navigate(ROUTE, QueryParameters.of("department", filter.value()))));
+        filter.setVisible(departments.size() > 1 || !chosen.isEmpty());
+        if (!chosen.isEmpty()) {
+            filter.inputElement().callJsFunction("focus");
+        }
+        return filter;
     }
 
     private Section toCard(TrackerEntry entry) {

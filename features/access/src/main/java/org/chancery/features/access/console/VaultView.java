@@ -87,9 +87,9 @@ public class VaultView extends AbstractConsoleView {
                                 .writeTo(out)));
         panel.add(new H2(t("vault.export.title")), export);
         vault.ifPresent(found -> panel.add(createErasure(found)));
-        panel.add(listCertificates(vaults.listErasures(user)));
+        Component certificates = listCertificates(vaults.listErasures(user));
         content.removeAll();
-        content.add(panel);
+        content.add(vault.isPresent() ? List.of(panel, certificates) : List.of(certificates, panel));
     }
 
     /** Includes the items of sections that their pack no longer has. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.expression.DmnDecision;
@@ -127,6 +128,15 @@ record AccessPolicy(
     Optional<Purpose> findPurpose(String name, String department) {
         return Optional.ofNullable(purposes.get(name))
                 .filter(purpose -> purpose.departments().contains(department));
+    }
+
+    /** Returns whether only a consent lets the department read one of the purpose's fields. */
+    boolean needsConsent(String purpose, String department, Instant at, ZoneId zone) {
+        return purposes.get(purpose).fields().stream()
+                .flatMap(field -> Stream.of("request", "step")
+                        .map(channel -> new Question(channel, department, purpose, field, false)))
+                .anyMatch(question -> findRefusal(question, false, at, zone).isPresent()
+                        && findRefusal(question, true, at, zone).isEmpty());
     }
 
     /**

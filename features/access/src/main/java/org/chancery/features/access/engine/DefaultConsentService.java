@@ -42,7 +42,7 @@ record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) im
                 .toList());
     }
 
-    private static Stream<Purpose> findPurposes(Connection connection) {
+    private Stream<Purpose> findPurposes(Connection connection) {
         return new PolicyRepository(connection)
                 .findAll().stream()
                         .flatMap(policy -> policy.purposes().entrySet().stream()
@@ -54,6 +54,13 @@ record DefaultConsentService(AccessContext context, WriteRateLimiter limiter) im
                                                 purpose.getValue().legalBasis(),
                                                 purpose.getValue().fields(),
                                                 policy.sensitive(),
+                                                policy.needsConsent(
+                                                        purpose.getKey(),
+                                                        department,
+                                                        context.now(),
+                                                        context.module()
+                                                                .config()
+                                                                .zone()),
                                                 policy.vault(),
                                                 new RegisterReader(connection).findDefinitionId(policy.register())))));
     }
