@@ -4,6 +4,7 @@ import static org.chancery.console.RouteCheck.ANONYMOUS;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks every route of the console with sample data. */
 @Requires({Tool.CHROMIUM, Tool.NODE})
@@ -102,8 +105,19 @@ class EveryRouteIT {
                         new RouteCheck(ANONYMOUS, "transparency/performance", "", ROW)));
     }
 
-    @Test
-    void noRouteHasViolations() throws Exception {
-        RouteCheck.assertNoViolations(console, checks);
+    static Stream<String> people() {
+        return checks.stream()
+                .filter(RouteCheck::isSelected)
+                .map(RouteCheck::person)
+                .distinct();
+    }
+
+    /** One test for each person, because all routes together can exceed a test's time limit. */
+    @ParameterizedTest
+    @MethodSource("people")
+    void noRouteHasViolations(String person) throws Exception {
+        RouteCheck.assertNoViolations(
+                console,
+                checks.stream().filter(check -> check.person().equals(person)).toList());
     }
 }

@@ -34,14 +34,18 @@ public record RouteCheck(String person, String route, String urlSuffix, String c
     }
 
     /** Select routes with {@code -Dchancery.routes=inbox,cases}. */
+    boolean isSelected() {
+        String only = System.getProperty("chancery.routes");
+        return only == null || List.of(only.split(",")).contains(route);
+    }
+
     public static void assertNoViolations(ConsoleFixture console, List<RouteCheck> checks) throws Exception {
         ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
         HtmlCodeSniffer sniffer = new HtmlCodeSniffer();
         List<String> errors = new ArrayList<>();
         Map<String, List<RouteCheck>> byPerson = new LinkedHashMap<>();
-        String only = System.getProperty("chancery.routes");
         checks.stream()
-                .filter(check -> only == null || List.of(only.split(",")).contains(check.route()))
+                .filter(RouteCheck::isSelected)
                 .forEach(check -> byPerson.computeIfAbsent(check.person(), person -> new ArrayList<>())
                         .add(check));
         assertThat(byPerson).isNotEmpty();
