@@ -68,6 +68,11 @@
       <artifactId>exchange</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>attestations</artifactId>
+      <version>${project.version}</version>
+    </dependency>
 
     <dependency>
       <groupId>ch.qos.logback</groupId>

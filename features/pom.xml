@@ -28,6 +28,7 @@
     <module>monitors</module>
     <module>access</module>
     <module>exchange</module>
+    <module>attestations</module>
   </modules>
 
   <dependencies>

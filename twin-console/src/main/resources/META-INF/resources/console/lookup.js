@@ -9,6 +9,9 @@
 
   const sourceOf = ({ properties }) => (properties?.lookup ?? properties?.streets)?.trim();
 
+  /** Such a field fills itself in once the user has presented the credential, on another page. */
+  const isCredential = (field) => sourceOf(field)?.startsWith('credential:');
+
   /** The start of the keys that a field can take. The user neither sees nor types it. */
   const scopeOf = (host, { properties }) => (properties.district ? `${host.form._getState().data[properties.district]}/` : '');
 
@@ -47,6 +50,10 @@
     if (!host.form || !request || sourceOf(request.field) !== source) return;
     if (scopeOf(host, request.field) + request.input.value !== text) return;
     offer(host, request, choices);
+    if (isCredential(request.field) && !text && choices.length) {
+      host.form._setState({ data: { ...host.form._getState().data, [request.field.key]: choices[0].key } });
+      if (request.field.properties.prefill) prefill(host, request.field, choices[0].columns);
+    }
     const chosen = choices.find(({ key }) => key === text.trim());
     if (chosen && request.typed && request.field.properties.prefill) prefill(host, request.field, chosen.columns);
     request.typed = false;
@@ -54,4 +61,15 @@
 
   document.addEventListener('focusin', ask);
   document.addEventListener('input', ask);
+
+  function askForCredentials() {
+    for (const host of document.querySelectorAll('chancery-form')) {
+      const inputs = host.form ? host.fields().filter(isCredential).map(({ id }) => host.querySelector(`input[id$="-${CSS.escape(id)}"]`)) : [];
+      const empty = inputs.find((input) => input && !input.value);
+      if (empty && !document.hidden) ask({ target: empty });
+    }
+  }
+
+  // A wallet on another device gives this page no sign that it has answered.
+  setInterval(askForCredentials, 2000);
 })();

@@ -30,13 +30,19 @@ export async function create(json) {
   return answer(credential, ['clientDataJSON', 'attestationObject']);
 }
 
-/** Asks the authenticator for an assertion and submits it, which leaves the page. */
-export async function signIn(json) {
+/** Asks the authenticator for an assertion. */
+export async function sign(json) {
   const options = JSON.parse(json);
+  const allowCredentials = (options.allowCredentials ?? []).map((known) => ({ ...known, id: bytes(known.id) }));
   const credential = await navigator.credentials.get({
-    publicKey: { ...options, challenge: bytes(options.challenge) },
+    publicKey: { ...options, challenge: bytes(options.challenge), allowCredentials },
   });
-  const value = answer(credential, ['clientDataJSON', 'authenticatorData', 'signature', 'userHandle']);
+  return answer(credential, ['clientDataJSON', 'authenticatorData', 'signature', 'userHandle']);
+}
+
+/** Submits an assertion, which leaves the page. */
+export async function signIn(json) {
+  const value = await sign(json);
   const form = Object.assign(document.createElement('form'), { method: 'post', action: 'login/passkey' });
   form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'answer', value }));
   document.body.append(form);

@@ -90,7 +90,13 @@ public record FormField(
      *
      * @param prefill by field of the form, the column of the chosen entry that a screen copies into it
      */
-    public record Lookup(String source, Map<String, String> prefill) {}
+    public record Lookup(String source, Map<String, String> prefill) {
+
+        /** Returns false for another module's source, which has a prefix such as {@code credential:}. */
+        public boolean isRegister() {
+            return !source.contains(":");
+        }
+    }
 
     /** A condition on a choice in the same form, e.g. {@code decision=refuse}. */
     public record ChoiceCondition(String key, String option) {}

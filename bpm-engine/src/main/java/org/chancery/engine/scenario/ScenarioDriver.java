@@ -247,7 +247,8 @@ public final class ScenarioDriver {
                 }));
     }
 
-    private ScenarioStepException notOpen(String step) {
+    /** Returns the failure of a line that needs this step. */
+    public ScenarioStepException notOpen(String step) {
         return new ScenarioStepException(
                 "scenario.not-open", "step", step, "open", currentCase().openSteps());
     }

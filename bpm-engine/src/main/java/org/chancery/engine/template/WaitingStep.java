@@ -35,6 +35,16 @@ public record WaitingStep(String executionId, String caseNumber, String rootId, 
         return Jdbc.first(connection, QUERY + "t.EXECUTION_ID_ = ?", WaitingStep::read, executionId);
     }
 
+    /** Returns empty unless the execution waits in a step of this template. */
+    public static Optional<WaitingStep> find(Connection connection, String executionId, String template) {
+        return Jdbc.first(
+                connection,
+                QUERY + "t.EXECUTION_ID_ = ? and t.TOPIC_NAME_ = ?",
+                WaitingStep::read,
+                executionId,
+                WaitingStepBehavior.topic(template));
+    }
+
     private static WaitingStep read(ResultSet row) throws SQLException {
         return new WaitingStep(
                 row.getString(1),

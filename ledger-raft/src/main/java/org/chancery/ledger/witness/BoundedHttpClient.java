@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 public final class BoundedHttpClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -25,6 +25,17 @@ public final class BoundedHttpClient {
             .connectTimeout(CONNECT_TIMEOUT)
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
+
+    private final Duration timeout;
+
+    public BoundedHttpClient() {
+        this(DEFAULT_TIMEOUT);
+    }
+
+    /** @param timeout whole seconds, for a response's headers and again for its body */
+    public BoundedHttpClient(Duration timeout) {
+        this.timeout = timeout;
+    }
 
     /** @param body the complete body; an oversized response is an error */
     public record Response(int status, byte[] body) {}
@@ -65,10 +76,11 @@ public final class BoundedHttpClient {
         return send(HttpRequest.newBuilder(url).POST(HttpRequest.BodyPublishers.ofByteArray(body)), maxBytes);
     }
 
-    private Response send(HttpRequest.Builder request, int maxBytes) throws IOException {
+    /** @throws BadResponseException for an oversized or slow response */
+    public Response send(HttpRequest.Builder request, int maxBytes) throws IOException {
         try {
             HttpResponse<InputStream> response =
-                    client.send(request.timeout(RESPONSE_TIMEOUT).build(), HttpResponse.BodyHandlers.ofInputStream());
+                    client.send(request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofInputStream());
             return new Response(response.statusCode(), readBody(response, maxBytes));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -77,11 +89,11 @@ public final class BoundedHttpClient {
     }
 
     /** Reads the body with its own deadline, since the JDK client's timeout covers only the headers. */
-    private static byte[] readBody(HttpResponse<InputStream> response, int maxBytes) throws IOException {
+    private byte[] readBody(HttpResponse<InputStream> response, int maxBytes) throws IOException {
         long startedAt = System.nanoTime();
         try (InputStream in = response.body()) {
             CompletableFuture<Void> guard = CompletableFuture.runAsync(
-                    () -> close(in), CompletableFuture.delayedExecutor(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+                    () -> close(in), CompletableFuture.delayedExecutor(timeout.toSeconds(), TimeUnit.SECONDS));
             byte[] body = in.readNBytes(maxBytes + 1);
             guard.cancel(false);
             if (isTimedOut(startedAt)) {
@@ -98,12 +110,12 @@ public final class BoundedHttpClient {
         }
     }
 
-    private static boolean isTimedOut(long startedAt) {
-        return System.nanoTime() - startedAt >= RESPONSE_TIMEOUT.toNanos();
+    private boolean isTimedOut(long startedAt) {
+        return System.nanoTime() - startedAt >= timeout.toNanos();
     }
 
-    private static BadResponseException timeoutError(HttpResponse<InputStream> response) {
-        return new BadResponseException(response.uri() + " takes longer than " + RESPONSE_TIMEOUT.toSeconds() + " s");
+    private BadResponseException timeoutError(HttpResponse<InputStream> response) {
+        return new BadResponseException(response.uri() + " takes longer than " + timeout.toSeconds() + " s");
     }
 
     private static void close(InputStream in) {

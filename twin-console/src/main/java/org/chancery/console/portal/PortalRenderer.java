@@ -112,7 +112,8 @@ public final class PortalRenderer {
         return response.body("<!doctype html>" + HtmlPage.toHtml(frame(request, page, stylesheets)));
     }
 
-    private static Locale locale(HttpServletRequest request) {
+    /** Returns the language that a visitor has chosen, or else their browser's. */
+    public static Locale locale(HttpServletRequest request) {
         String browser = request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) == null
                 ? "zh"
                 : request.getLocale().getLanguage();
@@ -121,8 +122,11 @@ public final class PortalRenderer {
         return english ? MessageBundles.ENGLISH : MessageBundles.CHINESE;
     }
 
-    /** The container cannot parse a posted form, because a filter has already read the body to limit its size. */
-    private static Function<String, Optional<String>> parameters(HttpServletRequest request) {
+    /**
+     * Returns the query's parameters, or those of a posted form. The container cannot parse the latter, because a filter
+     * has already read the body to limit its size.
+     */
+    public static Function<String, Optional<String>> parameters(HttpServletRequest request) {
         if (!request.getMethod().equals("POST")) {
             return name -> Optional.ofNullable(request.getParameter(name));
         }

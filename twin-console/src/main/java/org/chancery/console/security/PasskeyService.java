@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.security.LoginSessionRegistry.ActiveLogin;
 import org.chancery.engine.EngineException;
@@ -48,6 +49,24 @@ public final class PasskeyService {
         static final Attempt UNKNOWN = new Attempt(Optional.empty(), Optional.empty());
     }
 
+    /**
+     * A request for one of an account's passkeys to sign a challenge.
+     *
+     * @param options the argument of {@link #SCRIPT}
+     * @param verifier takes the script's result; returns empty unless one of the account's valid passkeys has signed
+     */
+    public record SigningRequest(String options, Function<String, Optional<Signature>> verifier) {
+
+        public static final String SCRIPT = "return " + PasskeyPanel.SCRIPT + ".then((passkeys) => passkeys.sign($0))";
+    }
+
+    /**
+     * A verified assertion.
+     *
+     * @param publicKey a DER SubjectPublicKeyInfo
+     */
+    public record Signature(byte[] publicKey, byte[] authenticatorData, byte[] clientData, byte[] signature) {}
+
     PasskeyService(
             LoginService logins,
             AccountStore accounts,
@@ -67,14 +86,7 @@ public final class PasskeyService {
 
     /** Returns the {@code PublicKeyCredentialCreationOptionsJSON}. */
     String creationOptions(PasskeyChallenge challenge, UserAccount account, String product, String name) {
-        List<Map<String, String>> known = findByAccount(account).stream()
-                .filter(passkey -> isValid(passkey, account))
-                .map(passkey -> Map.of(
-                        "type",
-                        "public-key",
-                        "id",
-                        parseCredential(passkey).made().id()))
-                .toList();
+
         List<Map<String, Object>> algorithms = WebAuthnVerifier.ALGORITHMS.stream()
                 .map(number -> Map.<String, Object>of("type", "public-key", "alg", number))
                 .toList();
@@ -84,7 +96,7 @@ public final class PasskeyService {
                 "user", Map.of("id", handle, "name", account.username(), "displayName", name),
                 "challenge", challenge.value(),
                 "pubKeyCredParams", algorithms,
-                "excludeCredentials", known,
+                "excludeCredentials", describeValid(account),
                 "authenticatorSelection",
                         Map.of("residentKey", "required", "requireResidentKey", true, "userVerification", "required"),
                 "attestation", "none",
@@ -142,11 +154,55 @@ public final class PasskeyService {
                 .map(newCount -> new PasskeyUse(passkey.id(), clock.instant(), newCount));
     }
 
+    /** @param value the challenge in base64url, which must differ from any random one for signing in */
+    public SigningRequest requestSignature(UserAccount account, HttpServletRequest request, String value) {
+        PasskeyChallenge site = newChallenge(request);
+        PasskeyChallenge challenge = new PasskeyChallenge(value, site.origin(), site.site(), site.until());
+        String options = JSON.writeValueAsString(Map.of(
+                "rpId",
+                challenge.site(),
+                "challenge",
+                value,
+                "allowCredentials",
+                describeValid(account),
+                "userVerification",
+                "required",
+                "timeout",
+                PasskeyChallenge.TIMEOUT.toMillis()));
+        return new SigningRequest(
+                options,
+                response -> verifier.obtain()
+                        .parseAssertion(response)
+                        .flatMap(assertion -> findByAccount(account).stream()
+                                .filter(passkey -> passkey.id().equals(Sha256.base64Url(assertion.id()))
+                                        && verify(challenge, assertion, passkey, account)
+                                                .isPresent())
+                                .findFirst()
+                                .map(passkey -> new Signature(
+                                        verifier.obtain()
+                                                .publicKey(
+                                                        parseCredential(passkey).made()),
+                                        assertion.data().getAuthenticatorDataBytes(),
+                                        assertion.data().getCollectedClientDataBytes(),
+                                        assertion.data().getSignature()))));
+    }
+
+    private List<Map<String, String>> describeValid(UserAccount account) {
+        return findByAccount(account).stream()
+                .filter(passkey -> isValid(passkey, account))
+                .map(passkey -> Map.of(
+                        "type",
+                        "public-key",
+                        "id",
+                        parseCredential(passkey).made().id()))
+                .toList();
+    }
+
     List<Passkey> findByAccount(UserAccount account) {
         return logins.passkeys(account.actor());
     }
 
-    boolean hasValidPasskey(UserAccount account) {
+    public boolean hasValidPasskey(UserAccount account) {
         return findByAccount(account).stream().anyMatch(passkey -> isValid(passkey, account));
     }
 

@@ -158,22 +158,26 @@ public class SecurityConfiguration {
     SecurityFilterChain publicFilterChain(HttpSecurity http) throws Exception {
         String[] portal =
                 PortalPaths.ROOTS.stream().map(root -> "/" + root + "/**").toArray(String[]::new);
-        return http.securityMatchers(paths -> paths.requestMatchers(portal)
-                        .requestMatchers(
-                                "/checkpoint",
-                                "/log.vkey",
-                                "/log.keys",
-                                "/log.policy",
-                                "/officers.vkey",
-                                "/tile/**",
-                                "/ledgers/**",
-                                "/checkers.vkey",
-                                "/certification.policy",
-                                "/lawfulness/*",
-                                "/models/{sha256:[A-Za-z0-9_-]{43}}",
-                                "/assets/**",
-                                "/console/**"))
-                .authorizeHttpRequests(rules -> rules.anyRequest().permitAll())
+        return permitAll(http.securityMatchers(paths -> paths.requestMatchers(portal)
+                .requestMatchers(
+                        "/checkpoint",
+                        "/log.vkey",
+                        "/log.keys",
+                        "/log.policy",
+                        "/officers.vkey",
+                        "/tile/**",
+                        "/ledgers/**",
+                        "/checkers.vkey",
+                        "/certification.policy",
+                        "/lawfulness/*",
+                        "/models/{sha256:[A-Za-z0-9_-]{43}}",
+                        "/assets/**",
+                        "/console/**")));
+    }
+
+    /** Completes a filter chain for paths that anyone may call, and that use no session. */
+    public static SecurityFilterChain permitAll(HttpSecurity http) throws Exception {
+        return http.authorizeHttpRequests(rules -> rules.anyRequest().permitAll())
                 .headers(SecurityConfiguration::configureHsts)
                 .csrf(AbstractHttpConfigurer::disable)
                 .sessionManagement(SecurityConfiguration::configureStateless)

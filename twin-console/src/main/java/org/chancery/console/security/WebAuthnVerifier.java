@@ -94,6 +94,17 @@ final class WebAuthnVerifier {
         });
     }
 
+    /** Returns the key as a DER SubjectPublicKeyInfo. */
+    byte[] publicKey(Registration registration) {
+        return new AttestationObjectConverter(converter)
+                .convert(registration.attestation())
+                .getAuthenticatorData()
+                .getAttestedCredentialData()
+                .getCOSEKey()
+                .getPublicKey()
+                .getEncoded();
+    }
+
     private static ServerProperty serverProperty(PasskeyChallenge challenge) {
         return ServerProperty.builder()
                 .origin(new Origin(challenge.origin()))

@@ -6,10 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
@@ -18,6 +14,7 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserAccount;
+import org.chancery.engine.fixtures.CompactBpmn;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.processes.ShippedPacks;
@@ -76,7 +73,7 @@ public final class AllowancePack {
 
     public static ModelFiles files() {
         return ModelFiles.of(Map.of(
-                        "allowance.bpmn", expand(BPMN),
+                        "allowance.bpmn", CompactBpmn.expand(BPMN),
                         "apply.form",
                                 "{\"id\": \"apply\", \"type\": \"default\", \"components\": [%s, %s]}"
                                         .formatted(PUBLIC_FIELDS, FIELDS.formatted("")),
@@ -117,28 +114,6 @@ public final class AllowancePack {
                     <rule id="no"><inputEntry><text>false</text></inputEntry><outputEntry><text>false</text></outputEntry></rule>
                   </decisionTable></decision>
                 </definitions>""".formatted(id, condition);
-    }
-
-    /** Expands {@code [name=value;…]}, {@code FORM(key)} and {@code FLOWS(a b c)}. */
-    static String expand(String bpmn) {
-        String properties = Pattern.compile("\\[(.*?)]")
-                .matcher(bpmn)
-                .replaceAll(match -> Stream.of(match.group(1).split(";"))
-                        .map(pair -> "<camunda:property name='%s' value='%s'/>".formatted((Object[]) pair.split("=")))
-                        .collect(Collectors.joining(
-                                "",
-                                "<extensionElements><camunda:properties>",
-                                "</camunda:properties></extensionElements>")));
-        return Pattern.compile("FLOWS\\((.*?)\\)")
-                .matcher(properties)
-                .replaceAll(match -> {
-                    String[] ids = match.group(1).split(" ");
-                    return IntStream.range(1, ids.length)
-                            .mapToObj(i -> "<sequenceFlow id='%1$s-%2$s' sourceRef='%1$s' targetRef='%2$s'/>"
-                                    .formatted(ids[i - 1], ids[i]))
-                            .collect(Collectors.joining());
-                })
-                .replaceAll("FORM\\((\\w+)\\)", "camunda:formRef='$1' camunda:formRefBinding='deployment'");
     }
 
     static EngineConfig config(String node, Path directory, Clock clock) {

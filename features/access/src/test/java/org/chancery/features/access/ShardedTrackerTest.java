@@ -18,6 +18,7 @@ import org.chancery.engine.PartyService;
 import org.chancery.engine.RelocationServiceFixture;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.CompactBpmn;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
@@ -47,7 +48,7 @@ class ShardedTrackerTest {
             </definitions>""";
 
     private static final Map<String, String> FILES = Map.of(
-            "lease.bpmn", AllowancePack.expand(BPMN),
+            "lease.bpmn", CompactBpmn.expand(BPMN),
             "apply.form", """
                     {"id": "apply", "components": [{"type": "textfield", "key": "area", "properties": {"privacy": "public"}},
                       {"type": "textfield", "key": "landlord"},

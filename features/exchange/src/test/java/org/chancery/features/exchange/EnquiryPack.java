@@ -7,10 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
@@ -20,6 +16,7 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserAccount;
+import org.chancery.engine.fixtures.CompactBpmn;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.features.access.ConsentService;
@@ -93,7 +90,8 @@ final class EnquiryPack {
     private EnquiryPack() {}
 
     static ModelFiles files() {
-        Map<String, String> files = new HashMap<>(Map.of("enquiry.bpmn", expand(BPMN), "residents-policy.dmn", """
+        Map<String, String> files =
+                new HashMap<>(Map.of("enquiry.bpmn", CompactBpmn.expand(BPMN), "residents-policy.dmn", """
                 <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="p" name="p" namespace="test"
                     xmlns:camunda="http://camunda.org/schema/1.0/dmn">
                   <decision id="residents-policy" name="Policy" camunda:historyTimeToLive="P1D"><decisionTable id="t" hitPolicy="FIRST">
@@ -184,29 +182,6 @@ final class EnquiryPack {
 
     private static String field(String type, String key, String more) {
         return "{'type': '%s', 'key': '%s', 'label': '%2$s', %s}".formatted(type, key, more);
-    }
-
-    /** Expands {@code [name=value;…]}, {@code FORM(key)} and {@code FLOWS(a b c)}. */
-    private static String expand(String bpmn) {
-        String properties = Pattern.compile("\\[(.*?)]")
-                .matcher(bpmn)
-                .replaceAll(match -> Stream.of(match.group(1).split(";"))
-                        .map(pair ->
-                                "<camunda:property name='%s' value='%s'/>".formatted((Object[]) pair.split("=", 2)))
-                        .collect(Collectors.joining(
-                                "",
-                                "<extensionElements><camunda:properties>",
-                                "</camunda:properties></extensionElements>")));
-        return Pattern.compile("FLOWS\\((.*?)\\)")
-                .matcher(properties)
-                .replaceAll(match -> {
-                    String[] ids = match.group(1).split(" ");
-                    return IntStream.range(1, ids.length)
-                            .mapToObj(i -> "<sequenceFlow id='%1$s-%2$s' sourceRef='%1$s' targetRef='%2$s'/>"
-                                    .formatted(ids[i - 1], ids[i]))
-                            .collect(Collectors.joining());
-                })
-                .replaceAll("FORM\\((\\w+)\\)", "camunda:formRef='$1' camunda:formRefBinding='deployment'");
     }
 
     static EngineConfig config(String node, Path directory) {

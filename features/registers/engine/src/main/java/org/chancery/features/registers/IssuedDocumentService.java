@@ -1,11 +1,14 @@
 package org.chancery.features.registers;
 
+import static org.chancery.engine.Permission.Check.NODE;
 import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Permission.Check.PUBLIC;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Permission;
@@ -36,12 +39,54 @@ public interface IssuedDocumentService {
     @Permission(PUBLIC)
     Optional<IssuedDocument> check(String code);
 
+    /**
+     * Returns what a credential of the user's own document says.
+     *
+     * @throws EngineException.NotFound unless the user is the document's holder
+     */
+    @Permission(OBJECT)
+    Claims getClaims(Actor holder, String code);
+
+    /** Returns the types that the deployed registers declare. */
+    @Permission(PUBLIC)
+    List<DeclaredType> listTypes();
+
+    /** Returns the validity of those of the documents whose entry has been written since they were issued, by code. */
+    @Permission(NODE)
+    Map<String, Validity> findChanged(List<String> codes);
+
+    /** Returns the present position for {@link #changes}. */
+    @Permission(NODE)
+    Map<String, String> position();
+
+    /** Returns some of the entries that were written after a position, in the registers that declare documents. */
+    @Permission(NODE)
+    Changes changes(Map<String, String> after);
+
+    /**
+     * @param entry the hash of its register and key
+     * @param lastDay empty if it does not expire
+     * @param predicates the result of each of its type's predicates today
+     */
+    record Claims(
+            IssuedDocument document,
+            String entry,
+            Optional<LocalDate> lastDay,
+            SortedMap<String, Boolean> predicates) {}
+
+    /** @param definitionId the latest version of the owning service, whose texts word it */
+    record DeclaredType(RegisterDeclaration.DocumentType type, String definitionId) {}
+
+    /** @param entries as in {@link Claims#entry}; empty once the caller has seen every write */
+    record Changes(List<String> entries, Map<String, String> position) {}
+
     enum Validity {
         VALID,
         NOT_YET_VALID,
         EXPIRED,
         /** A later version that has begun differs in one of the document's fields. */
         SUPERSEDED,
+        SUSPENDED,
         /** The entry has been closed since. */
         REVOKED
     }

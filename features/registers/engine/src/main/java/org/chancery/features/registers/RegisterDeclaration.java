@@ -43,8 +43,19 @@ public record RegisterDeclaration(
      * @param fields the fields that it prints
      * @param disclose those of them that its public page shows
      * @param validUntil the public date field with its last valid day; empty if it does not expire
+     * @param suspendedIf the public checkbox that suspends it; empty if there is none
+     * @param predicates FEEL conditions on its fields and {@link #TODAY}, by name, which its holder can prove
      */
-    public record DocumentType(String name, List<String> fields, List<String> disclose, String validUntil) {}
+    public record DocumentType(
+            String name,
+            List<String> fields,
+            List<String> disclose,
+            String validUntil,
+            String suspendedIf,
+            SortedMap<String, String> predicates) {
+
+        public static final String TODAY = "today";
+    }
 
     public static final String SUFFIX = ".register";
 

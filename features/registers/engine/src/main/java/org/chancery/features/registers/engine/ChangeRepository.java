@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.chancery.engine.persistence.Jdbc;
 
 /**
@@ -31,17 +32,26 @@ record ChangeRepository(Connection connection, String register) {
                 String.join("\n", keys));
     }
 
+    /** Returns the position after the latest change. */
+    String position() {
+        return counts().stream().map(String::valueOf).collect(Collectors.joining(" "));
+    }
+
+    private List<Long> counts() {
+        return Jdbc.query(
+                connection,
+                "select CHANGES_ from CH_REGISTER_LOCK where REGISTER_ = ? order by STRIPE_",
+                row -> row.getLong(1),
+                register);
+    }
+
     /**
      * Returns the keys that steps have written or, if there are none, those of one batch of a load. A position that is
      * ahead of this node moves back, so that the newer changes are returned again when they arrive.
      */
     ChangedKeys findAfter(String position, int maxSteps) {
         String[] read = position.isEmpty() ? new String[0] : position.split(" ");
-        List<Long> counts = Jdbc.query(
-                connection,
-                "select CHANGES_ from CH_REGISTER_LOCK where REGISTER_ = ? order by STRIPE_",
-                row -> row.getLong(1),
-                register);
+        List<Long> counts = counts();
         List<String> changes = new ArrayList<>();
         StringJoiner next = new StringJoiner(" ");
         for (int stripe = 0; stripe < counts.size(); stripe++) {

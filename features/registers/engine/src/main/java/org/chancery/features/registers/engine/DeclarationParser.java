@@ -38,6 +38,7 @@ final class DeclarationParser {
     private static final int MAX_RULES_LENGTH = 4_000;
 
     private static final int MAX_INDEXES = 5;
+    private static final int MAX_PREDICATES = 8;
     private static final Set<String> RULES = Set.of(
             "key",
             "visibility",
@@ -89,7 +90,7 @@ final class DeclarationParser {
                 names(rules, "readers"),
                 rules.path("subjectAccess").booleanValue(),
                 names(rules, "overrideHolds"),
-                invariants(rules.path("invariants")),
+                conditions(rules, "invariants"),
                 documents(rules.path("documents"), form));
         validate(declaration);
         require(
@@ -120,7 +121,9 @@ final class DeclarationParser {
                     name,
                     list(json, "fields"),
                     list(json, "disclose"),
-                    json.path("validUntil").asText());
+                    json.path("validUntil").asText(),
+                    json.path("suspendedIf").asText(),
+                    conditions(json, "predicates"));
             boolean expiryFits = type.validUntil().isEmpty()
                     || type.fields().contains(type.validUntil())
                             && form.field(type.validUntil())
@@ -129,12 +132,15 @@ final class DeclarationParser {
             require(
                     name.matches(TemplateProperties.CODE)
                             && json.propertyStream()
-                                    .allMatch(member -> member.getKey().matches("fields|disclose|validUntil"))
+                                    .allMatch(member -> member.getKey()
+                                            .matches("fields|disclose|validUntil|suspendedIf|predicates"))
                             && !type.fields().isEmpty()
                             && type.fields().stream()
                                     .allMatch(key -> form.field(key).isPresent())
                             && type.fields().containsAll(type.disclose())
-                            && expiryFits,
+                            && expiryFits
+                            && suspensionFits(type, form)
+                            && predicatesFit(type),
                     "declaration.document",
                     name);
             types.add(type);
@@ -142,14 +148,32 @@ final class DeclarationParser {
         return List.copyOf(types);
     }
 
-    private static SortedMap<String, String> invariants(JsonNode object) {
-        require(object.isMissingNode() || object.isObject(), "declaration.rule", "invariants");
-        SortedMap<String, String> invariants = new TreeMap<>();
+    /** A printed field could not change without superseding the document. */
+    private static boolean suspensionFits(DocumentType type, FormSchema form) {
+        return type.suspendedIf().isEmpty()
+                || !type.fields().contains(type.suspendedIf())
+                        && form.field(type.suspendedIf())
+                                .filter(field -> field.kind() == FormField.Kind.BOOLEAN && !field.personal())
+                                .isPresent();
+    }
+
+    private static boolean predicatesFit(DocumentType type) {
+        return type.predicates().size() <= MAX_PREDICATES
+                && type.predicates().values().stream()
+                        .flatMap(condition -> FeelExpression.parse(condition).requiredNames().stream())
+                        .allMatch(name ->
+                                name.equals(DocumentType.TODAY) || type.fields().contains(name));
+    }
+
+    private static SortedMap<String, String> conditions(JsonNode rules, String rule) {
+        JsonNode object = rules.path(rule);
+        require(object.isMissingNode() || object.isObject(), "declaration.rule", rule);
+        SortedMap<String, String> conditions = new TreeMap<>();
         object.forEachEntry((name, condition) -> {
-            require(name.matches(TemplateProperties.CODE) && condition.isTextual(), "declaration.rule", "invariants");
-            invariants.put(name, condition.asText());
+            require(name.matches(TemplateProperties.CODE) && condition.isTextual(), "declaration.rule", rule);
+            conditions.put(name, condition.asText());
         });
-        return Collections.unmodifiableSortedMap(invariants);
+        return Collections.unmodifiableSortedMap(conditions);
     }
 
     private static void validate(RegisterDeclaration declaration) {

@@ -2,10 +2,16 @@ package org.chancery.features.registers.engine;
 
 import java.sql.Connection;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.disclosure.DataRequest;
@@ -79,6 +85,95 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                                                 RegisterService.ANONYMOUS)))));
     }
 
+    @Override
+    public Claims getClaims(Actor holder, String code) {
+        return context.transactions()
+                .run(connection -> new IssuedDocumentRepository(connection)
+                        .find(code)
+                        .filter(stored -> isHolder(connection, holder, stored))
+                        .map(stored -> toClaims(
+                                stored,
+                                toDocument(connection, stored, stored.type().fields()))))
+                .orElseThrow(() -> new EngineException.NotFound("document", ""));
+    }
+
+    private Claims toClaims(Stored stored, IssuedDocument document) {
+        Map<String, Object> scope = new HashMap<>();
+        document.fields().forEach(field -> field.value().ifPresent(value -> scope.put(field.key(), value)));
+        Optional<LocalDate> lastDay =
+                Optional.ofNullable((LocalDate) scope.get(stored.type().validUntil()));
+        scope.put(RegisterDeclaration.DocumentType.TODAY, today());
+        SortedMap<String, Boolean> predicates = new TreeMap<>();
+        stored.type()
+                .predicates()
+                .forEach((name, condition) -> predicates.put(name, EntryFactory.holds(condition, scope)));
+        return new Claims(document, EntryVersion.keyHash(stored.register(), stored.key()), lastDay, predicates);
+    }
+
+    @Override
+    public List<DeclaredType> listTypes() {
+        return context.transactions().run(connection -> {
+            DeclarationRepository declarations = new DeclarationRepository(connection);
+            return declarations.findAll().stream()
+                    .flatMap(declared -> declared.declaration().documents().stream()
+                            .map(type -> new DeclaredType(type, declarations.definitionId(declared))))
+                    .toList();
+        });
+    }
+
+    @Override
+    public Map<String, Validity> findChanged(List<String> codes) {
+        return context.transactions()
+                .run(connection -> codes.stream()
+                        .flatMap(code -> new IssuedDocumentRepository(connection).find(code).stream())
+                        .filter(stored -> new EntryRepository(connection, stored.register())
+                                        .findLatest(stored.key())
+                                        .orElseThrow()
+                                        .version()
+                                > stored.version())
+                        .collect(Collectors.toMap(
+                                Stored::code,
+                                stored -> validity(
+                                        new EntryRepository(connection, stored.register()),
+                                        stored,
+                                        issuedVersion(connection, stored)))));
+    }
+
+    @Override
+    public Map<String, String> position() {
+        return context.transactions()
+                .run(connection -> findFeeds(connection).stream()
+                        .collect(Collectors.toMap(ChangeRepository::register, ChangeRepository::position)));
+    }
+
+    @Override
+    public Changes changes(Map<String, String> after) {
+        return context.transactions().run(connection -> {
+            List<String> entries = new ArrayList<>();
+            Map<String, String> position = new HashMap<>();
+            for (ChangeRepository feed : findFeeds(connection)) {
+                ChangeRepository.ChangedKeys changed =
+                        feed.findAfter(after.getOrDefault(feed.register(), ""), RegisterService.MAX_CHANGES);
+                changed.keys().forEach(key -> entries.add(EntryVersion.keyHash(feed.register(), key)));
+                position.put(feed.register(), changed.position());
+            }
+            return new Changes(entries, position);
+        });
+    }
+
+    private static List<ChangeRepository> findFeeds(Connection connection) {
+        return new DeclarationRepository(connection)
+                .findAll().stream()
+                        .map(DeclarationRepository.Declared::declaration)
+                        .filter(declaration -> !declaration.documents().isEmpty())
+                        .map(declaration -> new ChangeRepository(connection, declaration.name()))
+                        .toList();
+    }
+
+    private LocalDate today() {
+        return LocalDate.ofInstant(context.clock().instant(), context.config().zone());
+    }
+
     private static boolean mayRead(Connection connection, Actor actor, Stored stored) {
         return declared(connection, stored).isCustodian(actor) || isHolder(connection, actor, stored);
     }
@@ -139,8 +234,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
     }
 
     private Validity validity(EntryRepository entries, Stored stored, EntryVersion issued) {
-        LocalDate today =
-                LocalDate.ofInstant(context.clock().instant(), context.config().zone());
+        LocalDate today = today();
         if (today.isBefore(issued.validFrom())) {
             return Validity.NOT_YET_VALID;
         }
@@ -151,6 +245,9 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         }
         if (stored.type().fields().stream().anyMatch(field -> differs(field, issued, current))) {
             return Validity.SUPERSEDED;
+        }
+        if (Boolean.TRUE.equals(current.values().get(stored.type().suspendedIf()))) {
+            return Validity.SUSPENDED;
         }
         return issued.values().get(stored.type().validUntil()) instanceof LocalDate last && today.isAfter(last)
                 ? Validity.EXPIRED

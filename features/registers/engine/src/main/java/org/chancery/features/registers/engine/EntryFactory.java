@@ -211,7 +211,7 @@ record EntryFactory(
         });
     }
 
-    private static boolean holds(String condition, Map<String, Object> scope) {
+    static boolean holds(String condition, Map<String, Object> scope) {
         try {
             return Boolean.TRUE.equals(FeelExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
         } catch (EngineException.NotPermitted unusableValues) {

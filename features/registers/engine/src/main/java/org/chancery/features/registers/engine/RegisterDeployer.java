@@ -80,8 +80,9 @@ final class RegisterDeployer {
         }
         pack.forms()
                 .forEach((key, form) -> form.allFields()
-                        .forEach(field ->
-                                field.lookup().ifPresent(lookup -> checkLookup(key + ".form", field, lookup))));
+                        .forEach(field -> field.lookup()
+                                .filter(FormField.Lookup::isRegister)
+                                .ifPresent(lookup -> checkLookup(key + ".form", field, lookup))));
         return findings;
     }
 

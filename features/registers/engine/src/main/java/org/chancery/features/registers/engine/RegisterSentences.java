@@ -25,7 +25,7 @@ import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Entry;
 
 /** The scenario sentences that fill and check registers. Their first arguments are the register and the key. */
-final class RegisterSentences {
+public final class RegisterSentences {
 
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
@@ -68,6 +68,13 @@ final class RegisterSentences {
                 .forEach((field, value) -> cells.put(
                         field, line.values().get(field) instanceof String text ? text : CaseValues.toText(value)));
         cells.put(register.key(), line.argument(1));
+        load(services, register.name(), cells);
+    }
+
+    /** Adds or changes an entry, as two clerks of the custodian would. */
+    public static void load(EngineServices services, String name, Map<String, String> cells) {
+        RegisterDeclaration register =
+                services.service(RegisterService.class).get(AUDITOR, name).declaration();
         List<RegisterLoadService.Row> rows = List.of(new RegisterLoadService.Row(1, cells));
         Actor proposer = ScenarioActors.named(register.custodian());
         RegisterLoadService loads = services.service(RegisterLoadService.class);

@@ -1,0 +1,37 @@
+package org.chancery.features.attestations;
+
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+
+import java.util.List;
+import java.util.SortedSet;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
+
+/** Passes peers' endorsements to the {@code ${awaitEndorsement}} steps that wait for them. Thread-safe. */
+public interface EndorsementService {
+
+    /**
+     * Needs no account, because the endorsement is signed.
+     *
+     * @throws EngineException.NotPermitted with a {@link Refusal}
+     * @throws EngineException.NotFound if no step waits for it
+     */
+    @Permission(PUBLIC)
+    @Command("endorsements.add")
+    void add(String endorsement);
+
+    /** Returns the case's open steps, if the user may see the case. */
+    @Permission(OBJECT)
+    List<Progress> list(Actor actor, String caseNumber);
+
+    /** @param endorsed those of the peers who have */
+    record Progress(
+            String element,
+            String purpose,
+            String commitment,
+            SortedSet<String> peers,
+            int needed,
+            SortedSet<String> endorsed) {}
+}

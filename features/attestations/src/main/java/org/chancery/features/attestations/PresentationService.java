@@ -1,0 +1,109 @@
+package org.chancery.features.attestations;
+
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.SELF;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Command;
+import org.chancery.engine.Permission;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.features.attestations.token.Credential;
+import org.chancery.features.attestations.token.TrustedIssuer;
+import org.chancery.ledger.Sha256;
+
+/**
+ * Receives credentials with OpenID for Verifiable Presentations 1.0. A verified presentation waits an hour for a
+ * {@code ${verifyCredential}} step of its user, and serves one case. Thread-safe.
+ */
+public interface PresentationService {
+
+    String PATH = CredentialService.PATH + "/presentations";
+
+    /** The start of a form field's {@code lookup}, which the credential's type follows. */
+    String LOOKUP = "credential:";
+
+    /** The id of the one query in a request. */
+    String QUERY = "credential";
+
+    /** @throws EngineException.InvalidInput if the type or a claim is not a plain name */
+    @Permission(SELF)
+    Request request(Actor user, String type, List<String> claims);
+
+    /**
+     * Verifies a presentation, and keeps it for the user who made the request.
+     *
+     * @throws EngineException.NotPermitted with a {@link Refusal}
+     */
+    @Permission(PUBLIC)
+    @Command("presentations.accept")
+    void accept(String state, String presentation);
+
+    /** Returns the user's newest presentation of this type that no case has used. */
+    @Permission(SELF)
+    Optional<Presented> findUnused(Actor user, String type);
+
+    /** Returns this deployment, and the entries of the trust register. */
+    @Permission(PUBLIC)
+    List<TrustedIssuer> listIssuers();
+
+    /** Returns the stored copies of other issuers' status lists. */
+    @Permission(PUBLIC)
+    List<String> listStatusCopies();
+
+    /** @param issuer the name in the trust register */
+    record Presented(String issuer, Map<String, Object> claims) {}
+
+    record Request(String responseUri, String state, String vct, List<String> claims) {
+
+        public String clientId() {
+            return "redirect_uri:" + responseUri;
+        }
+
+        public String nonce() {
+            return Sha256.base64Url(state);
+        }
+
+        /** @param redirect whether the wallet answers through the user's browser, instead of posting its answer */
+        public String toQuery(boolean redirect) {
+            Map<String, Object> query = new TreeMap<>(
+                    Map.of("id", QUERY, "format", Credential.FORMAT, "meta", Map.of("vct_values", List.of(vct))));
+            if (!claims.isEmpty()) {
+                query.put(
+                        "claims",
+                        claims.stream()
+                                .map(claim -> Map.of("path", List.of(claim)))
+                                .toList());
+            }
+            Map<String, Object> algorithms =
+                    Map.of("sd-jwt_alg_values", List.of("ES256"), "kb-jwt_alg_values", List.of("ES256"));
+            return new TreeMap<>(Map.of(
+                            "client_id",
+                            clientId(),
+                            "response_type",
+                            "vp_token",
+                            "response_mode",
+                            redirect ? "fragment" : "direct_post",
+                            redirect ? "redirect_uri" : "response_uri",
+                            responseUri,
+                            "nonce",
+                            nonce(),
+                            "state",
+                            state,
+                            "client_metadata",
+                            JsonCodec.write(Map.of("vp_formats_supported", Map.of(Credential.FORMAT, algorithms))),
+                            "dcql_query",
+                            JsonCodec.write(Map.of("credentials", List.of(query)))))
+                    .entrySet().stream()
+                            .map(parameter -> parameter.getKey() + "="
+                                    + URLEncoder.encode(parameter.getValue(), StandardCharsets.UTF_8))
+                            .collect(Collectors.joining("&"));
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package org.chancery.features.attestations.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.MessageFormat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.ResourceBundle;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.openssl.PEMParser;
+import org.chancery.cli.CommandExtension;
+import org.chancery.cli.CommandFailedException;
+import org.chancery.cli.ExitCodes;
+import org.chancery.features.attestations.dossier.DossierVerifier;
+import org.chancery.features.attestations.pki.CadesSignature;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.WitnessPolicy;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code chancery dossier verify}. */
+@Command(name = "dossier", description = "Work with the dossier of a case.")
+public final class DossierCommand implements CommandExtension {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public CommandLine createCommand() {
+        return new CommandLine(this);
+    }
+
+    @Command(name = "verify", description = "Verify a dossier's seal, signatures and receipts, offline.")
+    int verify(
+            @Parameters(paramLabel = "FILE", description = "The `.asice` file.") Path file,
+            @Option(
+                            names = "--authorities",
+                            paramLabel = "FILE",
+                            required = true,
+                            description = "The trusted certification authorities, in PEM.")
+                    Path authorities,
+            @Option(
+                            names = "--policy",
+                            paramLabel = "FILE",
+                            required = true,
+                            description = "The ledger's keys and witnesses.")
+                    Path policy)
+            throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new CommandFailedException(text("dossier.no-file", file));
+        }
+        DossierVerifier.Result result =
+                new DossierVerifier(readAuthorities(authorities), readPolicy(policy)).verify(file);
+        PrintWriter out = spec.commandLine().getOut();
+        if (result.findings().isEmpty()) {
+            CadesSignature seal = result.seal().orElseThrow();
+            out.println(text(
+                    "dossier.passed",
+                    result.files(),
+                    seal.signer().name(),
+                    seal.timeStamp().time(),
+                    seal.timeStamp().authority().name()));
+            return ExitCodes.OK;
+        }
+        out.println(text("dossier.failed"));
+        result.findings()
+                .forEach(finding -> out.println(finding.file().replaceAll("\\p{C}", "?") + ": "
+                        + text("dossier.problem." + finding.problem())));
+        return ExitCodes.NEGATIVE;
+    }
+
+    private static List<X509CertificateHolder> readAuthorities(Path file) throws IOException {
+        List<X509CertificateHolder> certificates = new ArrayList<>();
+        try (PEMParser pem = new PEMParser(Files.newBufferedReader(file))) {
+            while (pem.readObject() instanceof X509CertificateHolder certificate) {
+                certificates.add(certificate);
+            }
+        }
+        if (certificates.isEmpty()) {
+            throw new CommandFailedException(text("dossier.no-authorities", file));
+        }
+        return certificates;
+    }
+
+    private static WitnessPolicy readPolicy(Path file) throws IOException {
+        try {
+            return WitnessPolicy.parse(Files.readString(file));
+        } catch (MalformedTextException e) {
+            throw new CommandFailedException(text("dossier.no-policy", file));
+        }
+    }
+
+    private static String text(String key, Object... arguments) {
+        Locale locale = Locale.getDefault().getLanguage().equals("zh") ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
+        return MessageFormat.format(
+                ResourceBundle.getBundle("org.chancery.features.attestations.messages", locale)
+                        .getString(key),
+                arguments);
+    }
+}

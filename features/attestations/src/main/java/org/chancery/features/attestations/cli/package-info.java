@@ -1,0 +1,2 @@
+/** The command that verifies a dossier. */
+package org.chancery.features.attestations.cli;

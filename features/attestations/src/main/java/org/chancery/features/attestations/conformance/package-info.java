@@ -1,0 +1,2 @@
+/** What witnesses check about signatures and endorsements. */
+package org.chancery.features.attestations.conformance;

@@ -1,0 +1,80 @@
+package org.chancery.features.attestations.console;
+
+import com.vaadin.flow.component.Component;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.form.SuggestionProvider;
+import org.chancery.console.security.PasskeyService;
+import org.chancery.console.security.SecurityConfiguration;
+import org.chancery.console.shell.ConsoleModule;
+import org.chancery.console.shell.NavigationItem;
+import org.chancery.engine.Actor;
+import org.chancery.features.attestations.CredentialService;
+import org.chancery.features.attestations.EndorsementService;
+import org.chancery.features.attestations.PresentationService;
+import org.chancery.features.attestations.SignatureService;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
+
+/** Adds the wallet and the case panels, offers presented credentials to forms, and opens the endpoints for wallets. */
+@Configuration(proxyBeanMethods = false)
+record AttestationsConsoleModule(AttestationScreenContext context, PasskeyService passkeys)
+        implements ConsoleModule, SuggestionProvider {
+
+    /** Each request carries its own proof, so these need neither a session nor protection against other sites. */
+    @Bean
+    @Order(0)
+    SecurityFilterChain walletFilterChain(HttpSecurity http) throws Exception {
+        return SecurityConfiguration.permitAll(http.securityMatcher(
+                CredentialService.PATH + "/**",
+                IssuerController.ISSUER_METADATA,
+                IssuerController.SERVER_METADATA,
+                IssuerController.KEY_METADATA));
+    }
+
+    @Override
+    public List<NavigationItem> navigationItems() {
+        return List.of(new NavigationItem(
+                "wallet.title", WalletView.ROUTE, NavigationItem.Group.WORK, "key", Set.of(Actor.Role.APPLICANT)));
+    }
+
+    @Override
+    public List<String> stylesheets() {
+        return List.of("attestations.css");
+    }
+
+    @Override
+    public List<CasePanel> casePanels() {
+        return List.of(
+                new SigningPanel(context, passkeys),
+                new EndorsementPanel(context.engine().service(EndorsementService.class)),
+                new DossierPanel());
+    }
+
+    @Override
+    public List<Component> taskPanels(String caseNumber) {
+        List<SignatureService.Summary> documents = context.signatures().list(CurrentUser.actor(), caseNumber);
+        if (documents.isEmpty()) {
+            return List.of();
+        }
+        SigningPanel panel = new SigningPanel(context, passkeys);
+        panel.show(caseNumber, documents);
+        return List.of(panel);
+    }
+
+    @Override
+    public List<Suggestion> suggest(Actor user, String source, String prefix) {
+        return Optional.of(source)
+                .filter(name -> name.startsWith(PresentationService.LOOKUP))
+                .flatMap(name ->
+                        context.presentations().findUnused(user, name.substring(PresentationService.LOOKUP.length())))
+                .map(presented -> new Suggestion(presented.issuer(), "", presented.claims()))
+                .stream()
+                .toList();
+    }
+}

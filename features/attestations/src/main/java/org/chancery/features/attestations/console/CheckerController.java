@@ -1,0 +1,118 @@
+package org.chancery.features.attestations.console;
+
+import com.vaadin.flow.server.auth.AnonymousAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.chancery.console.portal.PortalModule;
+import org.chancery.console.portal.PortalRenderer;
+import org.chancery.console.security.ContentSecurityPolicyFilter;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.features.attestations.CredentialService;
+import org.chancery.features.attestations.token.Credential;
+import org.chancery.features.attestations.token.TrustedIssuer;
+import org.chancery.ledger.Sha256;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves the checker: one file with its script, the trust register and the status lists, so that it works offline. */
+@RestController
+@AnonymousAllowed
+record CheckerController(AttestationScreenContext context) implements PortalModule {
+
+    static final String PATH = "check/credential";
+
+    private static final String SCRIPT = read("checker.js");
+    private static final String STYLE = read("checker.css");
+
+    /** The policy is in the page as well, for a saved copy. It lets the script fetch any issuer's status list. */
+    private static final String POLICY =
+            "default-src 'none'; script-src 'sha256-%s'; style-src 'sha256-%s'; connect-src http: https:; base-uri 'none'; form-action 'none'"
+                    .formatted(hash(SCRIPT), hash(STYLE));
+
+    private static String read(String name) {
+        try (InputStream in = CheckerController.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String hash(String text) {
+        return Base64.getEncoder().encodeToString(Sha256.of(text));
+    }
+
+    @Override
+    public List<Link> checkLinks() {
+        return List.of(new Link("checker.title", PATH));
+    }
+
+    @GetMapping("/" + PATH)
+    ResponseEntity<String> showChecker(HttpServletRequest request) {
+        Locale locale = PortalRenderer.locale(request);
+        context.requireCurrent();
+        CredentialService credentials = context.credentials();
+        Map<String, Object> data = new TreeMap<>(context.scriptTexts(locale));
+        data.put("url", context.office().url() + "/" + PATH);
+        data.put("bbsKey", context.office().bbs().publicKey());
+        data.put(
+                "issuers",
+                context.presentations().listIssuers().stream()
+                        .map(CheckerController::toJson)
+                        .toList());
+        data.put(
+                "lists",
+                Stream.concat(
+                                IntStream.range(0, credentials.countStatusLists())
+                                        .mapToObj(credentials::statusList),
+                                context.presentations().listStatusCopies().stream())
+                        .toList());
+        ContentSecurityPolicyFilter.replacePolicy(POLICY + "; frame-ancestors 'none'");
+        ResponseEntity.BodyBuilder response =
+                ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8));
+        if (request.getParameter("save") != null) {
+            response.header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=checker.html");
+        }
+        return response.body("""
+                <!doctype html><html lang="%s"><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="%s">
+                <meta name="viewport" content="width=device-width, initial-scale=1"><title>%s</title><style>%s</style>
+                <main></main><script type="application/json" id="data">%s</script><script>%s</script></html>
+                """.formatted(
+                        locale.toLanguageTag(),
+                        POLICY,
+                        context.messages().getTranslation("checker.title", locale),
+                        STYLE,
+                        JsonCodec.write(data).replace("<", "\\u003c"),
+                        SCRIPT));
+    }
+
+    private static Map<String, Object> toJson(TrustedIssuer issuer) {
+        return Map.of(
+                "name",
+                issuer.name(),
+                "url",
+                issuer.url(),
+                "keys",
+                issuer.keys().path("keys").isArray() ? issuer.keys().get("keys") : List.of(),
+                "mayIssue",
+                issuer.mayIssue().stream()
+                        .map(type -> type.equals(TrustedIssuer.ANY) ? type : Credential.toVct(type))
+                        .toList(),
+                "from",
+                issuer.from().toEpochDay(),
+                "until",
+                issuer.until().toEpochDay());
+    }
+}

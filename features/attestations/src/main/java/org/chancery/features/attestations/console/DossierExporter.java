@@ -1,0 +1,97 @@
+package org.chancery.features.attestations.console;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.chancery.audit.CaseProofPage;
+import org.chancery.console.api.LogKeyFile;
+import org.chancery.engine.Actor;
+import org.chancery.engine.DocumentService;
+import org.chancery.engine.DocumentService.Document;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.features.attestations.OfficeService;
+import org.chancery.features.attestations.SignatureService;
+import org.chancery.features.attestations.dossier.AsicContainer;
+import org.chancery.features.attestations.dossier.Dossier;
+import org.chancery.features.attestations.pki.CadesSignature;
+import org.chancery.features.attestations.pki.SealStore;
+
+/** Collects what a user may see of a case, and seals it. Their reads are recorded like any others. */
+record DossierExporter(AttestationScreenContext context, LogKeyFile keyFile) {
+
+    byte[] export(Actor user, String caseNumber) {
+        OfficeService.Office office = context.office();
+        String history = keyFile.history().orElse(CaseProofPage.EMPTY_HISTORY);
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        BiConsumer<String, String> addText = (path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8));
+        DossierReport report = new DossierReport(context, user, caseNumber);
+
+        addAttachments(user, caseNumber, files, report);
+        for (SignatureService.Summary document : context.signatures().list(user, caseNumber)) {
+            String path = Dossier.DOCUMENTS + document.number() + "-" + document.name() + Dossier.TEXT;
+            SignatureService.Content content = context.signatures().get(user, caseNumber, document.number());
+            files.put(path, content.bytes());
+            for (SignatureService.PartySignature signed : content.signatures()) {
+                addText.accept(
+                        path + "." + signed.signer() + Dossier.PASSKEY,
+                        JsonCodec.write(new Dossier.PasskeyFile(
+                                signed.signature(),
+                                signed.blockedFrom().map(Instant::toString).orElse(""))));
+                files.put(path + "." + signed.signer() + Dossier.TIME_STAMP, signed.timeStamp());
+            }
+            content.seals().forEach((alias, signature) -> files.put(path + "." + alias + Dossier.SEAL, signature));
+            report.addDocument(path, document, content);
+        }
+        // Read last, so that it has the records of everything above.
+        CaseProofPage proof = context.engine().cases().proofPage(user, caseNumber);
+        Stream.concat(proof.receipts().stream(), proof.deployment().stream())
+                .forEach(receipt -> addText.accept(Dossier.RECEIPTS + receipt.index() + ".receipt", receipt.text()));
+        proof.files()
+                .forEach(
+                        (name, text) -> addText.accept(Dossier.MODELS + name.replaceAll("[^\\w.-]|\\.\\.", "_"), text));
+        addText.accept(
+                Dossier.PROOF_PAGE,
+                proof.html(
+                        office.url() + "/verify",
+                        keyFile.policy(),
+                        history,
+                        context.time().zone()));
+        addText.accept(Dossier.KEY_HISTORY, history);
+        addText.accept(Dossier.POLICY, keyFile.policy());
+        addText.accept(Dossier.REPORT, report.toHtml(office));
+        return AsicContainer.write(
+                files,
+                manifest -> CadesSignature.create(
+                                office.seals(),
+                                SealStore.OFFICE,
+                                office.timeStamps(),
+                                manifest,
+                                office.clock().instant())
+                        .encoded());
+    }
+
+    private void addAttachments(Actor user, String caseNumber, Map<String, byte[]> files, DossierReport report) {
+        DocumentService service = context.engine().service(DocumentService.class);
+        List<Document> all = service.documentSet(user, caseNumber).documents();
+        List<Document> shown = all.stream()
+                .filter(document -> document.state() == DocumentService.State.SHOWN)
+                .toList();
+        if (shown.stream().mapToLong(Document::size).sum() > AsicContainer.MAX_BYTES) {
+            throw new EngineException.NotPermitted("dossier.too-large", Map.of());
+        }
+        for (Document document : shown) {
+            String path = Dossier.ATTACHMENTS + (all.indexOf(document) + 1) + "."
+                    + document.type().extension();
+            files.put(path, service.content(user, caseNumber, document.id()).bytes());
+            files.put(path + Dossier.SALT, document.salt().getBytes(StandardCharsets.US_ASCII));
+            report.addAttachment(path, document);
+        }
+        report.setOmitted(all.size() - shown.size());
+    }
+}

@@ -1,0 +1,237 @@
+package org.chancery.features.attestations.console;
+
+import com.vaadin.flow.server.auth.AnonymousAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.chancery.console.portal.PortalRenderer;
+import org.chancery.console.shell.DownloadResponses;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.EngineException;
+import org.chancery.features.attestations.CredentialService;
+import org.chancery.features.attestations.EndorsementService;
+import org.chancery.features.attestations.pki.SealStore;
+import org.chancery.features.attestations.token.Credential;
+import org.chancery.features.attestations.token.Refusal;
+import org.chancery.features.attestations.token.StatusList;
+import org.chancery.features.registers.IssuedDocumentService;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.CrossOrigin;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The endpoints for wallets and peers (OpenID for Verifiable Credential Issuance 1.0). They use no session and no account,
+ * so any site may call them.
+ */
+@RestController
+@AnonymousAllowed
+@CrossOrigin
+record IssuerController(AttestationScreenContext context) {
+
+    static final String ISSUER_METADATA = "/.well-known/openid-credential-issuer";
+    static final String SERVER_METADATA = "/.well-known/oauth-authorization-server";
+    static final String KEY_METADATA = "/.well-known/jwt-vc-issuer";
+
+    private static final String PATH = CredentialService.PATH;
+    private static final String BEARER = "Bearer ";
+
+    /** The error codes of RFC 6749, 5.2, RFC 6750, 3.1 and OpenID4VCI, 8.3.1. */
+    private static final Map<String, String> ERRORS = Map.of(
+            "credential.invalid-grant", "invalid_grant",
+            "credential.invalid-token", "invalid_token",
+            "credential.invalid-nonce", "invalid_nonce",
+            "credential.unknown-type", "unknown_credential_configuration");
+
+    @GetMapping(ISSUER_METADATA)
+    Map<String, Object> describeIssuer() {
+        String url = context.office().url();
+        Map<String, Object> types = new TreeMap<>();
+        context.documents()
+                .listTypes()
+                .forEach(declared -> types.put(declared.type().name(), describe(declared)));
+        return Map.of(
+                "credential_issuer",
+                url,
+                "credential_endpoint",
+                url + PATH + "/credential",
+                "nonce_endpoint",
+                url + PATH + "/nonce",
+                "credential_configurations_supported",
+                types);
+    }
+
+    private Map<String, Object> describe(IssuedDocumentService.DeclaredType declared) {
+        String name = declared.type().name();
+        Function<Function<Locale, String>, Object> display =
+                text -> Stream.of(MessageBundles.CHINESE, MessageBundles.ENGLISH)
+                        .map(locale -> Map.of("locale", locale.toLanguageTag(), "name", text.apply(locale)))
+                        .toList();
+        List<?> claims = declared.type().fields().stream()
+                .map(field -> Map.of(
+                        "path",
+                        List.of(field),
+                        "display",
+                        display.apply(locale -> context.models()
+                                .get(declared.definitionId(), locale)
+                                .getOrDefault("field." + field, field))))
+                .toList();
+        return Map.of(
+                "format",
+                Credential.FORMAT,
+                "vct",
+                Credential.toVct(name),
+                "cryptographic_binding_methods_supported",
+                List.of("jwk"),
+                "credential_signing_alg_values_supported",
+                List.of("ES256"),
+                "proof_types_supported",
+                Map.of("jwt", Map.of("proof_signing_alg_values_supported", List.of("ES256"))),
+                "credential_metadata",
+                Map.of(
+                        "claims",
+                        claims,
+                        "display",
+                        display.apply(locale -> context.documentTitle(declared.definitionId(), name, locale))));
+    }
+
+    @GetMapping(SERVER_METADATA)
+    Map<String, Object> describeServer() {
+        String url = context.office().url();
+        return Map.of(
+                "issuer",
+                url,
+                "token_endpoint",
+                url + PATH + "/token",
+                "grant_types_supported",
+                List.of(CredentialService.GRANT_TYPE),
+                "pre-authorized_grant_anonymous_access_supported",
+                true);
+    }
+
+    @GetMapping(KEY_METADATA)
+    Map<String, Object> describeKeys() {
+        return Map.of(
+                "issuer",
+                context.office().url(),
+                "jwks",
+                Map.of("keys", context.office().publicKeys()));
+    }
+
+    /** What a peer enters in its trust register. It also has the BBS key, which other software may not read. */
+    @GetMapping(PATH + "/keys")
+    Map<String, Object> listKeys() {
+        return Map.of(
+                "keys",
+                Stream.concat(
+                                context.office().publicKeys().stream(),
+                                Stream.of(context.office().bbs().publicKey()))
+                        .toList());
+    }
+
+    /** The last certificate in the chain of the seal on dossiers. */
+    @GetMapping(PATH + "/authority.pem")
+    ResponseEntity<byte[]> downloadAuthority() throws IOException {
+        StringWriter pem = new StringWriter();
+        try (JcaPEMWriter writer = new JcaPEMWriter(pem)) {
+            writer.writeObject(
+                    context.office().seals().require(SealStore.OFFICE).chain().getLast());
+        }
+        return DownloadResponses.text("authority.pem", pem.toString());
+    }
+
+    @PostMapping(PATH + "/token")
+    Map<String, Object> redeemCode(HttpServletRequest request) {
+        Function<String, Optional<String>> form = PortalRenderer.parameters(request);
+        String code = form.apply("pre-authorized_code")
+                .filter(any -> form.apply("grant_type").equals(Optional.of(CredentialService.GRANT_TYPE)))
+                .orElse("");
+        return Map.of(
+                "access_token",
+                context.credentials().redeem(code),
+                "token_type",
+                "Bearer",
+                "expires_in",
+                CredentialService.TOKEN_LIFETIME.toSeconds());
+    }
+
+    @PostMapping(PATH + "/nonce")
+    Map<String, String> createNonce() {
+        return Map.of("c_nonce", context.credentials().newNonce());
+    }
+
+    @PostMapping(PATH + "/credential")
+    Map<String, Object> issueCredential(
+            @RequestHeader(name = HttpHeaders.AUTHORIZATION, defaultValue = "") String authorization,
+            @RequestBody JsonNode request) {
+        context.requireCurrent();
+        String token = authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? authorization.substring(BEARER.length())
+                : "";
+        String credential = context.credentials()
+                .issue(
+                        token,
+                        request.path("credential_configuration_id").asString(""),
+                        request.at("/proofs/jwt/0").asString(""));
+        return Map.of("credentials", List.of(Map.of("credential", credential)));
+    }
+
+    @GetMapping(CredentialService.STATUS_PATH + "{number:\\d{1,9}}")
+    ResponseEntity<String> getStatusList(@PathVariable int number) {
+        context.requireCurrent();
+        return ResponseEntity.ok()
+                .contentType(new MediaType("application", StatusList.TYPE))
+                .body(context.credentials().statusList(number));
+    }
+
+    /** A peer's connector calls this. */
+    @PostMapping(PATH + "/endorsements")
+    Map<String, Object> addEndorsement(@RequestBody JsonNode request) {
+        context.engine()
+                .service(EndorsementService.class)
+                .add(request.path("endorsement").asString(""));
+        return Map.of();
+    }
+
+    @ExceptionHandler(EngineException.NotPermitted.class)
+    ResponseEntity<Map<String, String>> refuse(EngineException.NotPermitted error, HttpServletRequest request) {
+        String other =
+                request.getRequestURI().endsWith("/credential") && error.code().startsWith(Refusal.PREFIX)
+                        ? "invalid_proof"
+                        : "invalid_request";
+        return toError(context, ERRORS.getOrDefault(error.code(), other), error);
+    }
+
+    static ResponseEntity<Map<String, String>> toError(
+            AttestationScreenContext context, String code, EngineException error) {
+        ResponseEntity.BodyBuilder response = code.equals("invalid_token")
+                ? ResponseEntity.status(HttpStatus.UNAUTHORIZED)
+                        .header(HttpHeaders.WWW_AUTHENTICATE, "Bearer error=\"invalid_token\"")
+                : ResponseEntity.badRequest();
+        return response.contentType(MediaType.APPLICATION_JSON)
+                .body(Map.of(
+                        "error",
+                        code,
+                        "error_description",
+                        context.errors().text(error, Locale.ENGLISH),
+                        "reason",
+                        error.code()));
+    }
+}

@@ -1,0 +1,89 @@
+package org.chancery.features.attestations.console;
+
+import com.vaadin.flow.component.HtmlContainer;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.QueryParameters;
+import com.vaadin.flow.router.Route;
+import jakarta.annotation.security.PermitAll;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.TreeSet;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.Widgets;
+import org.chancery.features.attestations.PresentationService;
+import org.chancery.features.attestations.token.TrustedIssuer;
+
+/** Asks for a credential that a form needs. The URL has its {@code type} and the {@code claims}, with commas. */
+@Route("present")
+@PermitAll
+public class PresentView extends AbstractConsoleView implements BeforeEnterObserver {
+
+    static final String SCHEME = "openid4vp://?";
+
+    private final transient AttestationScreenContext context;
+
+    PresentView(AttestationScreenContext context) {
+        super("present.title");
+        this.context = context;
+    }
+
+    @Override
+    public void beforeEnter(BeforeEnterEvent event) {
+        QueryParameters query = event.getLocation().getQueryParameters();
+        removeAll();
+        add(new H1(t("present.title")));
+        context.errors()
+                .reportIn(
+                        this,
+                        () -> show(context.presentations()
+                                .request(
+                                        CurrentUser.actor(),
+                                        query.getSingleParameter("type").orElse(""),
+                                        List.copyOf(new TreeSet<>(TrustedIssuer.split(query.getSingleParameter("claims")
+                                                .orElse("")))))));
+        event.getUI().getPage().addJavaScript(WalletView.SCRIPT);
+    }
+
+    private void show(PresentationService.Request request) {
+        String walletPath =
+                "/" + WalletView.ROUTE + "?request=" + URLEncoder.encode(request.toQuery(true), StandardCharsets.UTF_8);
+        UnorderedList wallets = new UnorderedList();
+        for (TrustedIssuer issuer : context.presentations().listIssuers()) {
+            if (issuer.url().matches("https?://.*")
+                    && issuer.mayIssue(request.vct(), context.office().clock().instant())) {
+                boolean own = issuer.name().equals(TrustedIssuer.SELF);
+                Anchor link = new Anchor(
+                        own ? walletPath.substring(1) : issuer.url() + walletPath,
+                        own
+                                ? t("present.own-wallet")
+                                : t("present.other-wallet", Widgets.departmentName(this, issuer.name())));
+                link.setRouterIgnore(true);
+                wallets.add(new ListItem(link));
+            }
+        }
+        String uri = SCHEME + request.toQuery(false);
+        HtmlContainer code = new HtmlContainer("chancery-qr");
+        code.getElement()
+                .setAttribute("data-text", uri)
+                .setAttribute("role", "img")
+                .setAttribute("aria-label", t("present.code"));
+        Anchor app = new Anchor(uri, t("present.app.open"));
+        app.setRouterIgnore(true);
+        add(
+                Widgets.lead(t("present.lead")),
+                wallets,
+                new H2(t("present.app")),
+                new Paragraph(t("present.app.text")),
+                code,
+                new Paragraph(app));
+    }
+}

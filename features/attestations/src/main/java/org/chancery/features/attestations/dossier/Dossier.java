@@ -1,0 +1,36 @@
+package org.chancery.features.attestations.dossier;
+
+import org.chancery.features.attestations.pki.PasskeySignature;
+
+/** The paths in a case's dossier. {@code docs/reference/dossiers.md} describes the files. */
+public final class Dossier {
+
+    public static final String REPORT = "report.html";
+    public static final String PROOF_PAGE = "case.html";
+    public static final String KEY_HISTORY = "keys/log.keys";
+    public static final String POLICY = "keys/log.policy";
+
+    public static final String ATTACHMENTS = "attachments/";
+    public static final String DOCUMENTS = "documents/";
+    public static final String RECEIPTS = "receipts/";
+    public static final String MODELS = "models/";
+
+    /** Follows an attachment's path. */
+    public static final String SALT = ".salt";
+
+    /** Ends a document's path. Its signatures have this path, a dot, the signer, and one of the next three. */
+    public static final String TEXT = ".txt";
+
+    public static final String PASSKEY = ".json";
+    public static final String TIME_STAMP = ".tst";
+    public static final String SEAL = ".p7s";
+
+    private Dossier() {}
+
+    /**
+     * The content of a {@link #PASSKEY} file. Bytes are in Base64.
+     *
+     * @param blockedFrom when the key stopped being trusted, in ISO 8601; empty if it still was at the export
+     */
+    public record PasskeyFile(PasskeySignature signature, String blockedFrom) {}
+}

@@ -1,0 +1,2 @@
+/** Writes and verifies ASiC-E containers. */
+package org.chancery.features.attestations.dossier;

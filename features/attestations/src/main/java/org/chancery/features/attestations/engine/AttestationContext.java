@@ -1,0 +1,62 @@
+package org.chancery.features.attestations.engine;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
+import org.chancery.engine.UserAccount;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.features.attestations.OfficeService;
+import org.chancery.features.attestations.SignatureService;
+import org.chancery.features.registers.IssuedDocumentService;
+
+/** What the services of one shard share. Keys and registers are those of this node's replica of the main shard. */
+record AttestationContext(ModuleContext module) {
+
+    static <T> T mainService(ShardContext shard, Class<T> type) {
+        return shard.replicas().main().services().service(type);
+    }
+
+    /** Returns the person who is the case's applicant, or its party of this name. */
+    static Optional<String> findParticipant(Connection connection, CaseEntity caseEntity, String name) {
+        return name.equals(SignatureService.APPLICANT)
+                ? Optional.of(caseEntity.applicant())
+                : Optional.ofNullable(new PartyRepository(connection)
+                        .findJoined(caseEntity.number())
+                        .get(name));
+    }
+
+    static Actor citizen(String personId) {
+        return new Actor(personId, UserAccount.Access.CITIZEN.organisation(), Set.of(Actor.Role.APPLICANT), Set.of());
+    }
+
+    OfficeService.Office office() {
+        return mainService(module.shard(), OfficeService.class).office();
+    }
+
+    IssuedDocumentService documents() {
+        return mainService(module.shard(), IssuedDocumentService.class);
+    }
+
+    TrustRegisters registers() {
+        return new TrustRegisters(module.shard());
+    }
+
+    <T> T run(Function<Connection, T> block) {
+        return module.transactions().run(block);
+    }
+
+    Instant now() {
+        return module.clock().instant();
+    }
+
+    LocalDate today() {
+        return LocalDate.ofInstant(now(), module.config().zone());
+    }
+}

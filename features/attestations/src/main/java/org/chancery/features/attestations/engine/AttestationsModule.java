@@ -1,0 +1,145 @@
+package org.chancery.features.attestations.engine;
+
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.form.LookupExtension;
+import org.chancery.engine.model.DeploymentExtension;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateExtension;
+import org.chancery.engine.template.TemplateProperties;
+import org.chancery.features.attestations.CredentialService;
+import org.chancery.features.attestations.EndorsementService;
+import org.chancery.features.attestations.OfficeService;
+import org.chancery.features.attestations.PresentationService;
+import org.chancery.features.attestations.SignatureService;
+import org.chancery.features.attestations.conformance.AttestationConformance;
+import org.chancery.features.attestations.token.TrustedIssuer;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+
+/** Connects credentials, signatures and endorsements to the engine. */
+public final class AttestationsModule
+        implements ServiceExtension,
+                DeploymentExtension,
+                TemplateExtension,
+                CaseExtension,
+                LookupExtension,
+                ScenarioExtension {
+
+    private static final List<TaskTemplate> TEMPLATES = List.of(
+            VerifyCredentialTask.TEMPLATE,
+            PrepareDocumentTask.TEMPLATE,
+            CheckSignatureTask.TEMPLATE,
+            SealDocumentTask.TEMPLATE,
+            EndorseTask.TEMPLATE,
+            AwaitEndorsementTask.TEMPLATE);
+
+    @Override
+    public String id() {
+        return "attestations";
+    }
+
+    @Override
+    public void register(ModuleContext c) {
+        DefaultOfficeService office = new DefaultOfficeService(c.keys(), c.clock());
+        AttestationContext context = new AttestationContext(c);
+        Optional<SimulatedIssuers> simulated =
+                Optional.of(new SimulatedIssuers(c.clock())).filter(any -> c.isSandbox());
+        ForeignStatusLists foreign = new ForeignStatusLists(
+                context,
+                simulated
+                        .<Function<String, Optional<String>>>map(issuers -> issuers::fetch)
+                        .orElse(ForeignStatusLists::download));
+        OwnStatusLists own = new OwnStatusLists(context);
+        DefaultPresentationService presentations = new DefaultPresentationService(context, own, foreign);
+        c.services().register(OfficeService.class, office);
+        c.services().register(CredentialService.class, new DefaultCredentialService(context, own));
+        c.services().register(PresentationService.class, presentations);
+        c.services().register(StoredCredentialService.class, presentations);
+        c.services().register(EndorsementService.class, new DefaultEndorsementService(context));
+        c.services().register(SignatureService.class, new DefaultSignatureService(context));
+        c.leaderTasks().add(new SealWorker(context));
+        if (c.shard().isMain()) {
+            c.leaderTasks().addAll(List.of(presentations::deleteExpired, foreign::refresh));
+        }
+        simulated.ifPresent(issuers -> {
+            office.configure(OfficeService.Settings.builtIn(SimulatedIssuers.urlOf(TrustedIssuer.SELF)));
+            c.services().register(SimulatedIssuerService.class, issuers);
+        });
+    }
+
+    @Override
+    public List<Finding> check(Connection connection, Pack pack) {
+        List<Finding> findings = new ArrayList<>();
+        pack.tasks()
+                .forEach(task -> findProblem(task, pack)
+                        .ifPresent(code -> findings.add(new Finding(task.file(), task.element(), code, Map.of()))));
+        return findings;
+    }
+
+    private static Optional<String> findProblem(Task task, Pack pack) {
+        Stream<PrepareDocumentTask> prepared = pack.tasks().stream()
+                .map(Task::template)
+                .filter(PrepareDocumentTask.class::isInstance)
+                .map(PrepareDocumentTask.class::cast);
+        return Optional.ofNullable(
+                switch (task.template()) {
+                    case VerifyCredentialTask any when task.sharded() -> "attestation.main-shard";
+                    case AwaitEndorsementTask any when task.sharded() -> "attestation.main-shard";
+                    case AwaitEndorsementTask any when task.multiInstance() -> "attestation.multi-instance";
+                    case SealDocumentTask any when task.multiInstance() -> "attestation.multi-instance";
+                    case PrepareDocumentTask any when task.multiInstance() -> "attestation.multi-instance";
+                    case CheckSignatureTask any when task.multiInstance() -> "attestation.multi-instance";
+                    case SealDocumentTask seal
+                    when prepared.noneMatch(other -> other.document().equals(seal.document())) ->
+                        "attestation.unknown-document";
+                    case CheckSignatureTask check
+                    when prepared.noneMatch(other -> other.document().equals(check.document())
+                            && other.signers().contains(check.signer())) -> "attestation.unknown-signer";
+                    default -> null;
+                });
+    }
+
+    @Override
+    public List<TaskTemplate> taskTemplates() {
+        return TEMPLATES;
+    }
+
+    @Override
+    public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
+        new PendingStepRepository(connection).deleteByCase(ended.number());
+        PresentationRepository.release(connection, ended.number());
+    }
+
+    /** The field only says whose credential the user has presented. The step after the form verifies that. */
+    @Override
+    public boolean contains(Connection main, String source, String key) {
+        return source.startsWith(PresentationService.LOOKUP) && key.matches(TemplateProperties.CODE);
+    }
+
+    @Override
+    public List<Sentence> sentences() {
+        return AttestationSentences.ALL;
+    }
+
+    @Override
+    public Set<String> caseEventTypes() {
+        return new AttestationConformance().nonFlowTransitions();
+    }
+
+    @Override
+    public List<String> messageBundles() {
+        return List.of("org.chancery.features.attestations.messages");
+    }
+}

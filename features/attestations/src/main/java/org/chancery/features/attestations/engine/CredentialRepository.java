@@ -1,0 +1,69 @@
+package org.chancery.features.attestations.engine;
+
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.attestations.token.StatusList;
+
+/** Accesses {@code CH_CREDENTIAL} within one transaction. */
+record CredentialRepository(Connection connection) {
+
+    /** After this many occupied places in a row, the next list is started. A list is then about two thirds full. */
+    private static final int MAX_COLLISIONS = 16;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** @param document its code */
+    record Row(int list, int index, String document) {}
+
+    /** Chooses a random place, so that an index says nothing about its neighbours. */
+    Row insert(String offer, String document, String entry) {
+        int list = Math.max(0, countLists() - 1);
+        int index = RANDOM.nextInt(StatusList.SIZE);
+        for (int collisions = 1;
+                Jdbc.exists(connection, "select 1 from CH_CREDENTIAL where LIST_ = ? and INDEX_ = ?", list, index);
+                collisions++) {
+            list += collisions % MAX_COLLISIONS == 0 ? 1 : 0;
+            index = RANDOM.nextInt(StatusList.SIZE);
+        }
+        Jdbc.update(
+                connection,
+                "insert into CH_CREDENTIAL (LIST_, INDEX_, OFFER_, CODE_, ENTRY_) values (?, ?, ?, ?, ?)",
+                list,
+                index,
+                offer,
+                document,
+                entry);
+        return new Row(list, index, document);
+    }
+
+    int countLists() {
+        return (int) Jdbc.number(connection, "select coalesce(max(LIST_), -1) + 1 from CH_CREDENTIAL");
+    }
+
+    Optional<Row> findByOffer(String offer) {
+        return query("OFFER_", offer).stream().findFirst();
+    }
+
+    List<Row> findByDocument(String code) {
+        return query("CODE_", code);
+    }
+
+    List<Row> findByEntry(String entry) {
+        return query("ENTRY_", entry);
+    }
+
+    List<Row> findByList(int list) {
+        return query("LIST_", list);
+    }
+
+    private List<Row> query(String column, Object value) {
+        return Jdbc.query(
+                connection,
+                "select LIST_, INDEX_, CODE_ from CH_CREDENTIAL where " + column + " = ?",
+                row -> new Row(row.getInt(1), row.getInt(2), row.getString(3)),
+                value);
+    }
+}

@@ -1,0 +1,222 @@
+package org.chancery.features.attestations.engine;
+
+import com.nimbusds.jose.jwk.ECKey;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.AesGcm;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.value.CaseValues;
+import org.chancery.features.attestations.CredentialService;
+import org.chancery.features.attestations.OfficeService.Office;
+import org.chancery.features.attestations.token.Credential;
+import org.chancery.features.attestations.token.CredentialVerifier;
+import org.chancery.features.attestations.token.Jwt;
+import org.chancery.features.attestations.token.Refusal;
+import org.chancery.features.registers.IssuedDocumentService;
+import org.chancery.features.registers.IssuedDocumentService.Claims;
+import org.chancery.ledger.TreeHead;
+
+/** Keeps offers, access tokens and nonces in {@link EncryptedTokens}, so that only redeeming an offer writes a record. */
+record DefaultCredentialService(AttestationContext context, OwnStatusLists statusLists) implements CredentialService {
+
+    /** Bounds the records that one holder can cause. */
+    private static final int MAX_PER_DOCUMENT = 100;
+
+    private record OfferCode(String id, String holder, String document) {}
+
+    private record AccessToken(String holder, String document, int list, int index) {}
+
+    private record Nonce(String random) {}
+
+    @Override
+    public Offer offer(Actor holder, String documentCode) {
+        String type = requireValid(holder.personId(), documentCode).document().type();
+        Office office = context.office();
+        return new Offer(
+                office.url(),
+                type,
+                office.tokens().write(new OfferCode(random(), holder.personId(), documentCode), TOKEN_LIFETIME));
+    }
+
+    private Claims requireValid(String holder, String documentCode) {
+        Claims claims = context.documents().getClaims(AttestationContext.citizen(holder), documentCode);
+        if (claims.document().validity() != IssuedDocumentService.Validity.VALID) {
+            throw new EngineException.NotPermitted("credential.not-valid", Map.of());
+        }
+        return claims;
+    }
+
+    private static String random() {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(AesGcm.randomBytes(16));
+    }
+
+    @Override
+    public String redeem(String code) {
+        OfferCode offer = read(code, OfferCode.class, "credential.invalid-grant");
+        Function<Connection, CredentialRepository.Row> insert = connection -> {
+            CredentialRepository credentials = new CredentialRepository(connection);
+            if (credentials.findByOffer(offer.id()).isPresent()) {
+                throw new EngineException.NotPermitted("credential.invalid-grant", Map.of());
+            }
+            if (credentials.findByDocument(offer.document()).size() >= MAX_PER_DOCUMENT) {
+                throw new EngineException.NotPermitted("credential.too-many", Map.of());
+            }
+            return credentials.insert(
+                    offer.id(),
+                    offer.document(),
+                    requireValid(offer.holder(), offer.document()).entry());
+        };
+        Actor holder = AttestationContext.citizen(offer.holder());
+        try {
+            return toAccessToken(offer, context.module().transactions().runAs(holder, insert));
+        } catch (EngineException.Failed duplicateKey) { // another request took the same offer or place
+            return toAccessToken(offer, context.module().transactions().runAs(holder, insert));
+        }
+    }
+
+    @Override
+    public String findRedeemed(String code) {
+        OfferCode offer = read(code, OfferCode.class, "credential.invalid-grant");
+        return toAccessToken(
+                offer,
+                context.run(connection -> new CredentialRepository(connection).findByOffer(offer.id()))
+                        .orElseThrow());
+    }
+
+    private String toAccessToken(OfferCode offer, CredentialRepository.Row row) {
+        return context.office()
+                .tokens()
+                .write(new AccessToken(offer.holder(), offer.document(), row.list(), row.index()), TOKEN_LIFETIME);
+    }
+
+    private <T extends Record> T read(String token, Class<T> type, String error) {
+        return context.office()
+                .tokens()
+                .read(token, type)
+                .orElseThrow(() -> new EngineException.NotPermitted(error, Map.of()));
+    }
+
+    @Override
+    public String newNonce() {
+        return context.office().tokens().write(new Nonce(random()), TOKEN_LIFETIME);
+    }
+
+    @Override
+    public String issue(String accessToken, String type, String proof) {
+        AccessToken access = read(accessToken, AccessToken.class, "credential.invalid-token");
+        Office office = context.office();
+        ECKey holderKey = verifyProof(proof, office);
+        // Checked again, and after the row: a status list has missed any change that came before the row.
+        if (context.run(connection -> new CredentialRepository(connection).findByDocument(access.document())).stream()
+                .noneMatch(row -> row.list() == access.list() && row.index() == access.index())) {
+            throw new EngineException.NotCurrent(null);
+        }
+        Claims claims = requireValid(access.holder(), access.document());
+        if (!claims.document().type().equals(type)) {
+            throw new EngineException.NotPermitted("credential.unknown-type", Map.of());
+        }
+        Map<String, Object> values = new LinkedHashMap<>();
+        claims.document()
+                .fields()
+                .forEach(field -> field.value().ifPresent(value -> values.put(field.key(), toJson(value))));
+        Optional<Instant> expires = claims.lastDay()
+                .map(day -> day.plusDays(1)
+                        .atStartOfDay(context.module().config().zone())
+                        .toInstant());
+        return new Credential(
+                        office.url(),
+                        Credential.toVct(type),
+                        expires,
+                        office.url() + STATUS_PATH + access.list(),
+                        access.index(),
+                        values)
+                .sign(office.issuerKey(), holderKey, context.now());
+    }
+
+    private static Object toJson(Object value) {
+        return switch (value) {
+            case null -> null;
+            case List<?> items ->
+                items.stream().map(DefaultCredentialService::toJson).toList();
+            case Map<?, ?> row -> {
+                Map<Object, Object> cells = new TreeMap<>(row);
+                cells.replaceAll((key, cell) -> toJson(cell));
+                yield cells;
+            }
+            default -> value instanceof Number || value instanceof Boolean ? value : CaseValues.toText(value);
+        };
+    }
+
+    /** OpenID for Verifiable Credential Issuance 1.0, F.4. */
+    private ECKey verifyProof(String text, Office office) {
+        Refusal.MALFORMED.unless(text.length() <= CredentialVerifier.MAX_LENGTH);
+        Jwt proof = Jwt.parse(text, "openid4vci-proof+jwt");
+        ECKey key = Jwt.parseKey(proof.header().path("jwk"))
+                .filter(proof::isSignedBy)
+                .orElseThrow(Refusal.KEY_BINDING::exception);
+        Refusal.REPLAYED.unless(proof.text("aud").equals(office.url()));
+        read(proof.text("nonce"), Nonce.class, "credential.invalid-nonce");
+        return key;
+    }
+
+    /** Has no status index, which would identify the holder. It is therefore valid for one day only. */
+    @Override
+    public Predicates issuePredicates(Actor holder, String documentCode) {
+        Claims claims = requireValid(holder.personId(), documentCode);
+        Office office = context.office();
+        String header = JsonCodec.write(new TreeMap<>(Map.of(
+                "iss",
+                office.url(),
+                "vct",
+                Credential.toVct(claims.document().type()),
+                "day",
+                context.today().toString(),
+                "exp",
+                context.today()
+                        .plusDays(1)
+                        .atStartOfDay(context.module().config().zone())
+                        .toEpochSecond())));
+        // The random last message is never disclosed. Without it, all holders with the same answers would share one
+        // signature.
+        List<String> messages = Stream.of(
+                        Stream.of("valid=true"),
+                        claims.predicates().entrySet().stream().map(Object::toString),
+                        Stream.of(random()))
+                .flatMap(Function.identity())
+                .toList();
+        return new Predicates(
+                header,
+                messages,
+                office.bbs().sign(header, messages),
+                office.bbs().publicKey().get("x"));
+    }
+
+    @Override
+    public int countStatusLists() {
+        return statusLists.count();
+    }
+
+    @Override
+    public String statusList(int number) {
+        TreeHead head = context.module().ledger().head();
+        Office office = context.office();
+        return statusLists
+                .find(number)
+                .orElseThrow(() -> new EngineException.NotFound("status list", ""))
+                .sign(
+                        office.issuerKey(),
+                        office.url(),
+                        office.url() + STATUS_PATH + number,
+                        Map.of("size", head.size(), "root", head.root().hex()));
+    }
+}

@@ -1,0 +1,59 @@
+package org.chancery.features.attestations.engine;
+
+import java.time.Clock;
+import java.util.List;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.features.attestations.OfficeService;
+import org.chancery.features.attestations.pki.BuiltInSeals;
+import org.chancery.features.attestations.pki.SealStore;
+import org.chancery.features.attestations.pki.TimeStampAuthority;
+import org.chancery.features.attestations.token.BbsSigner;
+import org.chancery.features.attestations.token.EncryptedTokens;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.SubjectKeyStore;
+
+/** Derives whatever is not configured from one secret in the subject key store, which all nodes share. */
+final class DefaultOfficeService implements OfficeService {
+
+    /** The secret's id. It also encrypts documents that are about nobody. */
+    static final String SECRET = "attestations";
+
+    private final SubjectKeyStore keys;
+    private final Clock clock;
+    private volatile Settings settings;
+    private volatile Office office;
+
+    DefaultOfficeService(SubjectKeyStore keys, Clock clock) {
+        this.keys = keys;
+        this.clock = clock;
+    }
+
+    @Override
+    public synchronized void configure(Settings changed) {
+        settings = changed;
+        office = null;
+    }
+
+    @Override
+    public Office office() {
+        if (settings == null) {
+            throw new EngineException.NotCurrent(null);
+        }
+        Office known = office;
+        return known != null && known.url().equals(settings.url().get()) ? known : create();
+    }
+
+    private synchronized Office create() {
+        byte[] secret = new CaseKeyProvider(keys).getOrCreate(List.of(SECRET)).get(SECRET);
+        SealStore seals = settings.seals().orElseGet(() -> new BuiltInSeals(Sha256.hmac(secret, "seals")));
+        office = new Office(
+                settings.url().get(),
+                seals,
+                settings.timeStamps().orElseGet(() -> TimeStampAuthority.builtIn(seals, clock)),
+                new BbsSigner(Sha256.hmac(secret, "bbs")),
+                new EncryptedTokens(Sha256.hmac(secret, "tokens"), clock),
+                clock);
+        return office;
+    }
+}

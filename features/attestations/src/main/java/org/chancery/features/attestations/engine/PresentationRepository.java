@@ -1,0 +1,83 @@
+package org.chancery.features.attestations.engine;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.attestations.token.CredentialVerifier.Presentation;
+import org.chancery.features.attestations.token.Refusal;
+import org.chancery.ledger.SubjectKeyStore;
+
+/** Accesses {@code CH_PRESENTATION} within one transaction. */
+record PresentationRepository(Connection connection, SubjectKeyStore keys) {
+
+    /** How long a presentation waits for a case. Longer than a request's lifetime, so that a replay finds its row. */
+    private static final Duration LIFETIME = Duration.ofHours(1);
+
+    private static final int MAX_UNUSED = 50;
+
+    record Row(String id, Presentation content) {}
+
+    void insert(String id, String person, String vct, Instant now, Presentation content) {
+        Refusal.REPLAYED.unless(!Jdbc.exists(connection, "select 1 from CH_PRESENTATION where ID_ = ?", id));
+        if (Jdbc.number(connection, "select count(*) from CH_PRESENTATION where PERSON_ = ? and CASE_ = ''", person)
+                >= MAX_UNUSED) {
+            throw new EngineException.NotPermitted("presentation.too-many", Map.of());
+        }
+        Jdbc.update(
+                connection,
+                "insert into CH_PRESENTATION (ID_, PERSON_, TYPE_, AT_, CASE_, CONTENT_) values (?, ?, ?, ?, '', ?)",
+                id,
+                person,
+                vct,
+                now,
+                new EncryptedColumn(keys).write(id, List.of(person), content));
+    }
+
+    Optional<Row> findUnused(String person, String vct, Instant now) {
+        return findNewest("CASE_ = '' and AT_ > ?", person, vct, now.minus(LIFETIME));
+    }
+
+    Optional<Row> findUsed(String person, String vct, String caseNumber) {
+        return findNewest("CASE_ = ?", person, vct, caseNumber);
+    }
+
+    private Optional<Row> findNewest(String condition, Object... values) {
+        return Jdbc.first(
+                        connection,
+                        "select ID_, CONTENT_ from CH_PRESENTATION where PERSON_ = ? and TYPE_ = ? and CONTENT_ <> '' and "
+                                + condition + " order by AT_ desc, ID_",
+                        row -> Map.entry(row.getString(1), row.getString(2)),
+                        values)
+                .flatMap(row -> new EncryptedColumn(keys)
+                        .decrypt(row.getKey(), row.getValue(), Presentation.class)
+                        .map(content -> new Row(row.getKey(), content)));
+    }
+
+    /** Returns false if another case has just taken it. */
+    boolean use(String id, String caseNumber) {
+        return Jdbc.update(
+                        connection, "update CH_PRESENTATION set CASE_ = ? where ID_ = ? and CASE_ = ''", caseNumber, id)
+                == 1;
+    }
+
+    static void release(Connection connection, String caseNumber) {
+        Jdbc.strings(connection, "select ID_ from CH_PRESENTATION where CASE_ = ?", caseNumber)
+                .forEach(id -> Jdbc.update(
+                        connection, "update CH_PRESENTATION set CASE_ = '', CONTENT_ = '' where ID_ = ?", id));
+    }
+
+    int deleteExpired(Instant now) {
+        return Jdbc.strings(
+                        connection,
+                        "select ID_ from CH_PRESENTATION where CASE_ = '' and AT_ < ? limit 500",
+                        now.minus(LIFETIME))
+                .stream()
+                .mapToInt(id -> Jdbc.update(connection, "delete from CH_PRESENTATION where ID_ = ? and CASE_ = ''", id))
+                .sum();
+    }
+}

@@ -1,0 +1,19 @@
+/* The trust register, as the checker page carries it. Times are in seconds. */
+
+/** Its message is the code of a reason, as in Refusal.java. */
+export class Refusal extends Error {}
+
+export function check(condition, reason) {
+  if (!condition) throw new Refusal(reason);
+}
+
+export function findIssuer(issuers, url) {
+  const issuer = issuers.find((known) => known.url === url);
+  check(issuer, 'unknown-issuer');
+  return issuer;
+}
+
+export function mayIssue(issuer, vct, time) {
+  const day = Math.floor(time / 86400);
+  return day >= issuer.from && day <= issuer.until && issuer.mayIssue.some((type) => type === '*' || type === vct);
+}
