@@ -16,7 +16,7 @@ import java.util.List;
 class DisclosureArchitectureTest {
 
     private static final String DECRYPTION =
-            "(JointKey|PersonalFieldCipher|Store|DocumentContext|StoredParty|EntryKeys|VaultCipher)\\.decrypt.*"
+            "(JointKey|PersonalFieldCipher|Store|DocumentContext|StoredParty|EntryKeys|VaultCipher|EncryptedColumn)\\.decrypt.*"
                     + "|PersonalValueSession\\.open|EntryVersion\\.read"
                     + "|PersonalFieldRepository\\.(findByCase|findAllRows|findListEntries|decryptAll)";
 
@@ -24,7 +24,7 @@ class DisclosureArchitectureTest {
     private static final String GATED = """
             BankExchange CaseDataSubjects CaseDocumentStore CaseFieldReader DefaultIssuedDocumentService
             DefaultRegisterLoadService DefaultRegisterService DefaultUserTaskService DocumentContentReader DocumentContext
-            EntryKeys EntryVersion ExchangeContent
+            EncryptedColumn EntryKeys EntryVersion ExchangeContent PreparedDocumentRepository
             AccessLog RecordedFieldDecryptor RegisterStepExecutor StoredParty VaultFileStore
             VaultRepository""";
 
@@ -33,7 +33,7 @@ class DisclosureArchitectureTest {
             CaseOpener ContactRepository DataSubjectResolver DefaultApplicationDraftService EntryFactory EntryRequests
             ExpressionScope
             InboxPreferenceStore MoneyStepExecutor PersonalDataBlindIndex PersonalFieldCipher PersonalFieldRepository
-            PersonalValueSession PublicReasonValidator Reconciler RowPlanner ScenarioCase ServiceTaskContext SubjectResolver
+            PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RowPlanner ScenarioCase ServiceTaskContext SubjectResolver
             TaskDraftStore""";
 
     /** These show the office's own notes or sign-in data, or serve an offline audit. The tracker does not list such reads. */

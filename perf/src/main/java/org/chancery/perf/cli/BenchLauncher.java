@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import org.chancery.perf.city.IngestBench;
 import org.chancery.perf.cluster.ClusterBench;
 import org.chancery.perf.cluster.RestartBench;
 import org.chancery.perf.cluster.ShardsBench;
+import org.chancery.perf.credentials.CredentialsBench;
+import org.chancery.perf.credentials.RekeyingBench;
 import org.chancery.perf.exchange.ExchangeBench;
 import org.chancery.perf.faults.ClusterFaultRunner;
 import org.chancery.perf.faults.CrashRecoveryRunner;
@@ -197,6 +200,16 @@ public final class BenchLauncher {
     @Command
     int exchange(@Parameters(defaultValue = "30000") int reads) throws Exception {
         return reportTargets(ExchangeBench.run(keptDirectory("exchange"), reads));
+    }
+
+    @Command
+    int credentials(@Parameters(defaultValue = "5000") int count, @Parameters(defaultValue = "760000") int keys)
+            throws Exception {
+        List<String> missed = new ArrayList<>(CredentialsBench.run(keptDirectory("credentials"), count));
+        if (keys > 0) {
+            missed.addAll(RekeyingBench.run(keptDirectory("rekeying"), keys));
+        }
+        return reportTargets(missed);
     }
 
     @Command

@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidParameterException;
 import java.security.ProviderException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.DataDirectoryMode;
 import org.chancery.engine.Engine;
 import org.chancery.engine.StartupException;
 import org.chancery.features.attestations.pki.KeyStoreSeals;
 import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.pki.TimeStampAuthority;
+import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
 import org.springframework.context.annotation.Bean;
@@ -40,6 +43,14 @@ class AttestationConfiguration {
                         .map(TimeStampAuthority::at));
         engine.service(OfficeService.class).configure(settings);
         return settings;
+    }
+
+    @Bean
+    DemoIssuerRegistrar demoIssuerRegistrar(Engine engine, Environment environment) {
+        String peers = DataDirectoryMode.of(environment) == DataDirectoryMode.DEMO
+                ? environment.getProperty("chancery.exchange.demo-peers", "")
+                : "";
+        return new DemoIssuerRegistrar(engine, List.copyOf(TrustedIssuer.split(peers)));
     }
 
     /** The port is known only once the server listens. */

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers the other deployments of {@code demo federation} as the demo's two administrators would, as soon as each has
+ * Registers all deployments of {@code demo federation} as the demo's two administrators would, as soon as each has
  * started. Every deployment signs in at the others as {@code peer-NAME}, with the demo's public password.
  */
 final class DemoPeerRegistrar implements AutoCloseable {
@@ -41,7 +41,7 @@ final class DemoPeerRegistrar implements AutoCloseable {
         this.engine = engine;
         this.secrets = secrets;
         List<String[]> named = peers.stream().map(peer -> peer.split("=", 2)).toList();
-        named.stream().skip(1).forEach(peer -> schedule(named.getFirst()[0], peer[0], peer[1]));
+        named.forEach(peer -> schedule(named.getFirst()[0], peer[0], peer[1]));
     }
 
     private void schedule(String self, String name, String url) {
