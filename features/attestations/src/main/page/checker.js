@@ -5,7 +5,7 @@ import { verifyCredential } from './credentials.js';
 import { createWords, h, notice } from './dom.js';
 import { Joiner } from './frames.js';
 import { PREFIX, verifyPredicate } from './predicates.js';
-import { Refusal } from './trust.js';
+import { MAX_AGE, Refusal } from './trust.js';
 
 const FETCH_MILLIS = 3000;
 const SCAN_MILLIS = 100;
@@ -40,6 +40,7 @@ async function findLists(uri) {
 
 async function describe(text) {
   const now = Date.now() / 1000;
+  if (now > data.created + MAX_AGE) throw new Refusal('old-page');
   const source = ({ issuer, vct }) => h('p', {}, t('checker.issuer', words.title(vct), new URL(issuer.url).host));
   if (text.startsWith(PREFIX)) {
     const proof = await verifyPredicate(text, data.issuers, challenge, now);

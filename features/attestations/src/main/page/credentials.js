@@ -2,7 +2,7 @@
 import { SDJwtInstance } from '@sd-jwt/core';
 import { SignJWT, base64url, compactVerify, decodeJwt, decodeProtectedHeader, exportJWK, generateKeyPair } from 'jose';
 import { utf8 } from './encoding.js';
-import { Refusal, check, findIssuer, mayIssue } from './trust.js';
+import { MAX_AGE, Refusal, check, covers, findIssuer, mayIssue } from './trust.js';
 
 /** The audience of a presentation to the checker page, whose code is the nonce. */
 export const CHECKER = 'urn:chancery:checker';
@@ -92,7 +92,8 @@ async function findNewest(tokens, uri, issuer, now) {
   for (const token of tokens) {
     if ((await isSignedBy(token, issuer.keys)) && decodeProtectedHeader(token).typ === 'statuslist+jwt') {
       const list = decodeJwt(token);
-      if (list.sub === uri && now < (list.exp ?? Infinity) && list.iat >= (newest?.iat ?? 0)) newest = list;
+      const current = now < Math.min(list.exp ?? Infinity, list.iat + MAX_AGE) && covers(issuer, list.iat);
+      if (list.sub === uri && current && list.iat >= (newest?.iat ?? 0)) newest = list;
     }
   }
   check(newest, 'status-unknown');

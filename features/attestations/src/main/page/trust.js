@@ -13,7 +13,14 @@ export function findIssuer(issuers, url) {
   return issuer;
 }
 
-export function mayIssue(issuer, vct, time) {
+/** How long a status list, or this page's copy of the register, may be used. */
+export const MAX_AGE = 7 * 86400;
+
+export function covers(issuer, time) {
   const day = Math.floor(time / 86400);
-  return day >= issuer.from && day <= issuer.until && issuer.mayIssue.some((type) => type === '*' || type === vct);
+  return day >= issuer.from && day <= issuer.until;
+}
+
+export function mayIssue(issuer, vct, time) {
+  return covers(issuer, time) && issuer.mayIssue.some((type) => type === '*' || type === vct);
 }

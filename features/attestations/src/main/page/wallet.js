@@ -29,7 +29,7 @@ function parseRequest(text, verifiers) {
   try {
     const request = Object.fromEntries(new URLSearchParams(text));
     const [query] = JSON.parse(request.dcql_query).credentials;
-    const verifier = verifiers.find((url) => request.redirect_uri === `${url}/credentials/presentations`);
+    const verifier = verifiers.find((url) => request.redirect_uri === `${url}/present`);
     if (!verifier || request.client_id !== `redirect_uri:${request.redirect_uri}`) return undefined;
     return { ...request, verifier, id: query.id, types: query.meta.vct_values, names: (query.claims ?? []).map(({ path }) => path[0]) };
   } catch {
@@ -67,6 +67,7 @@ class Wallet extends HTMLElement {
     };
     const remove = button('wallet.remove', async () => {
       await this.store.remove(item.code);
+      await this.store.remove(`predicates ${item.code}`);
       remove.hidden = true;
       return notice('done', t('wallet.removed'));
     });
@@ -81,7 +82,7 @@ class Wallet extends HTMLElement {
     } else if (item.valid) {
       actions.append(
         button('wallet.show', withCredential((stored, claims) => this.createChooser(item, stored, claims)), true),
-        button('wallet.prove', () => this.createProver(item)),
+        button('wallet.prove', () => ((remove.hidden = false), this.createProver(item))),
         button('wallet.other', () => this.createOffer(item)),
       );
     }
@@ -142,7 +143,13 @@ class Wallet extends HTMLElement {
   }
 
   async createProver({ code, vct }) {
-    const credential = await fetchJson(`exports/credentials/predicates/${code}`);
+    // Kept for its day, so that the issuer does not learn when it is used.
+    const key = `predicates ${code}`;
+    let credential = await this.store.find(key);
+    if (!credential || JSON.parse(credential.header).exp <= Date.now() / 1000) {
+      credential = { code: key, ...(await fetchJson(`exports/credentials/predicates/${code}`)) };
+      await this.store.save(credential);
+    }
     const choices = listTrue(credential).map((name) => [name, this.words.predicate(vct, name)]);
     const form = this.createForm(code, 'wallet.prove.choose', 'radio', choices, ([name], challenge) => prove(credential, name, challenge));
     form.prepend(h('p', {}, this.words.t('wallet.prove.text')));

@@ -197,6 +197,18 @@ final class CaseReplayer {
         }
     }
 
+    /** See {@link ModuleChecker.Event#participant}. */
+    String participantOf(RecordStep step) {
+        return step.actor()
+                .flatMap(actor -> actor.key().equals(state.applicant)
+                        ? Optional.of("applicant")
+                        : state.parties.entrySet().stream()
+                                .filter(party -> party.getValue().equals(actor.key()))
+                                .map(Map.Entry::getKey)
+                                .findFirst())
+                .orElse("");
+    }
+
     /** If another case has opened this one, checks that the model allows it, and takes the applicant from the event. */
     private void checkOpening(RecordStep step) {
         if (!step.members().containsKey("opens")) {

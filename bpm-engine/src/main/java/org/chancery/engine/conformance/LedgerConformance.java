@@ -86,6 +86,7 @@ public final class LedgerConformance {
                         step.caseName(),
                         step.members(),
                         Optional.empty(),
+                        "",
                         false))
                 .toList();
     }
@@ -176,9 +177,14 @@ public final class LedgerConformance {
             }
             Optional<CaseReplayer> replay = running.map(CaseReplayTracker::replay);
             boolean uncheckable = replay.filter(CaseReplayer::isUncheckable).isPresent();
-            modules.add(step, step.type(), replay.flatMap(CaseReplayer::startedTask), uncheckable);
+            modules.add(
+                    step,
+                    step.type(),
+                    replay.flatMap(CaseReplayer::startedTask),
+                    replay.map(known -> known.participantOf(step)).orElse(""),
+                    uncheckable);
             if (running.filter(CaseReplayTracker::hasEnded).isPresent()) {
-                modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty(), uncheckable);
+                modules.add(step, ModuleChecker.CASE_ENDED, Optional.empty(), "", uncheckable);
             }
         }
         found.addAll(modules.endRecord(entry.leaf()));

@@ -39,6 +39,7 @@ public interface ModuleChecker {
      * @param caseName the case's pseudonym; empty if it has none
      * @param members its JSON members
      * @param task for the start of a task that calls a handler or template, what the model says about it
+     * @param participant who the record's actor is in the case: {@code applicant} or a party's name; otherwise empty
      * @param uncheckable whether its case can no longer be replayed, so that the starts of its tasks are unknown
      */
     record Event(
@@ -49,6 +50,7 @@ public interface ModuleChecker {
             String caseName,
             Map<String, Object> members,
             Optional<Task> task,
+            String participant,
             boolean uncheckable) {
 
         /** Returns a member; empty if it is missing or not a string. */

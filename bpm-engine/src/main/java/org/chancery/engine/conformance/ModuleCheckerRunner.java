@@ -60,9 +60,17 @@ final class ModuleCheckerRunner {
         }
     }
 
-    void add(RecordStep step, String type, Optional<ModuleChecker.Task> task, boolean uncheckable) {
+    void add(RecordStep step, String type, Optional<ModuleChecker.Task> task, String participant, boolean uncheckable) {
         events.add(new ModuleChecker.Event(
-                step.leaf(), step.number(), step.recorded(), type, step.caseName(), step.members(), task, uncheckable));
+                step.leaf(),
+                step.number(),
+                step.recorded(),
+                type,
+                step.caseName(),
+                step.members(),
+                task,
+                participant,
+                uncheckable));
     }
 
     /** Checks the events that were added, and returns the findings that belong to no case. */

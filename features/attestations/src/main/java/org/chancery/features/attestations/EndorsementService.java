@@ -26,11 +26,15 @@ public interface EndorsementService {
     @Permission(OBJECT)
     List<Progress> list(Actor actor, String caseNumber);
 
-    /** @param endorsed those of the peers who have */
+    /**
+     * @param requested in epoch milliseconds
+     * @param endorsed those of the peers who have
+     */
     record Progress(
             String element,
             String purpose,
             String commitment,
+            long requested,
             SortedSet<String> peers,
             int needed,
             SortedSet<String> endorsed) {}

@@ -37,11 +37,15 @@ public interface OfficeService {
         }
     }
 
-    /** @param url the issuer of its credentials */
+    /**
+     * @param url the issuer of its credentials
+     * @param ownTime whether it is its own time stamp authority
+     */
     record Office(
             String url,
             SealStore seals,
             TimeStampAuthority timeStamps,
+            boolean ownTime,
             BbsSigner bbs,
             EncryptedTokens tokens,
             InstantSource clock) {

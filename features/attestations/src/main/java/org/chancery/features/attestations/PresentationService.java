@@ -3,6 +3,7 @@ package org.chancery.features.attestations;
 import static org.chancery.engine.Permission.Check.PUBLIC;
 import static org.chancery.engine.Permission.Check.SELF;
 
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.chancery.engine.Command;
 import org.chancery.engine.Permission;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.token.Credential;
+import org.chancery.features.attestations.token.CredentialVerifier;
+import org.chancery.features.attestations.token.Refusal;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.ledger.Sha256;
 
@@ -26,15 +29,26 @@ public interface PresentationService {
 
     String PATH = CredentialService.PATH + "/presentations";
 
+    /** The console's page that makes requests, and receives the answers that come through the browser. */
+    String PAGE = "present";
+
     /** The start of a form field's {@code lookup}, which the credential's type follows. */
     String LOOKUP = "credential:";
 
     /** The id of the one query in a request. */
     String QUERY = "credential";
 
-    /** @throws EngineException.InvalidInput if the type or a claim is not a plain name */
+    /**
+     * @param redirect whether the wallet answers through the user's browser, instead of posting its answer
+     * @throws EngineException.InvalidInput if the type or a claim is not a plain name
+     */
     @Permission(SELF)
-    Request request(Actor user, String type, List<String> claims);
+    Request request(Actor user, String type, List<String> claims, boolean redirect);
+
+    /** Returns a request whose answer the wallet posts. */
+    default Request request(Actor user, String type, List<String> claims) {
+        return request(user, type, claims, false);
+    }
 
     /**
      * Verifies a presentation, and keeps it for the user who made the request.
@@ -44,6 +58,24 @@ public interface PresentationService {
     @Permission(PUBLIC)
     @Command("presentations.accept")
     void accept(String state, String presentation);
+
+    /** Like {@link #accept}, and only if this user has made the request. Otherwise anyone could send a victim their own. */
+    @Permission(SELF)
+    @Command("presentations.accept-redirect")
+    void acceptRedirect(Actor user, String state, String presentation);
+
+    /** Returns the presentation in a response's {@code vp_token}. */
+    static String unwrap(String token) {
+        try {
+            return JsonCodec.JSON
+                    .readTree(token.length() > 2 * CredentialVerifier.MAX_LENGTH ? "" : token)
+                    .path(QUERY)
+                    .path(0)
+                    .asText();
+        } catch (IOException malformed) {
+            throw Refusal.MALFORMED.exception();
+        }
+    }
 
     /** Returns the user's newest presentation of this type that no case has used. */
     @Permission(SELF)
@@ -60,7 +92,7 @@ public interface PresentationService {
     /** @param issuer the name in the trust register */
     record Presented(String issuer, Map<String, Object> claims) {}
 
-    record Request(String responseUri, String state, String vct, List<String> claims) {
+    record Request(String responseUri, boolean redirect, String state, String vct, List<String> claims) {
 
         public String clientId() {
             return "redirect_uri:" + responseUri;
@@ -70,8 +102,7 @@ public interface PresentationService {
             return Sha256.base64Url(state);
         }
 
-        /** @param redirect whether the wallet answers through the user's browser, instead of posting its answer */
-        public String toQuery(boolean redirect) {
+        public String toQuery() {
             Map<String, Object> query = new TreeMap<>(
                     Map.of("id", QUERY, "format", Credential.FORMAT, "meta", Map.of("vct_values", List.of(vct))));
             if (!claims.isEmpty()) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.chancery.features.attestations.AttestationNodeFixture.CLERK;
 import static org.chancery.features.attestations.AttestationNodeFixture.assertRefused;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,6 +27,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.features.attestations.pki.Seal;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.Jwt;
+import org.chancery.features.attestations.token.Refusal;
 import org.chancery.features.attestations.token.StatusList;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.junit.jupiter.api.AfterAll;
@@ -119,6 +121,43 @@ class CredentialTest {
         assertRefused("refusal.revoked", () -> DogPack.completeTask(node.engine, CLERK, number));
     }
 
+    private Optional<Refusal> publishedStatus(String credential) {
+        JsonNode reference =
+                Jwt.parse(credential.split("~")[0], Credential.FORMAT).claims().at("/status/status_list");
+        return StatusList.verify(
+                        credentials.statusList(0),
+                        presentations.listIssuers().getFirst(),
+                        reference.path("uri").asText(),
+                        Instant.now())
+                .orElseThrow()
+                .findProblem(reference.path("idx").asInt());
+    }
+
+    @Test
+    void publishedListFollowsOnlyCommittedChanges() {
+        String credential = collect();
+        present(credential);
+        assertThat(publishedStatus(credential)).isEmpty();
+
+        assertRefused("refusal.revoked", () -> change("mistake", false));
+        assertThat(publishedStatus(credential)).isEmpty();
+        change("suspend", true);
+        assertThat(publishedStatus(credential)).contains(Refusal.SUSPENDED);
+        change("revoke", false);
+        assertThat(publishedStatus(credential)).contains(Refusal.REVOKED);
+    }
+
+    @Test
+    void answerThroughTheBrowserReachesOnlyTheUserWhoAsked() {
+        Actor attacker = AttestationNodeFixture.newCitizen();
+        PresentationService.Request request = presentations.request(attacker, DogPack.LICENCE, List.of("keeper"), true);
+        String answer = wallet.present(collect(), request.clientId(), request.nonce(), Instant.now());
+
+        assertRefused("presentation.other-user", () -> presentations.acceptRedirect(holder, request.state(), answer));
+        assertRefused("presentation.other-user", () -> presentations.accept(request.state(), answer));
+        assertThat(presentations.findUnused(attacker, DogPack.LICENCE)).isEmpty();
+    }
+
     @Test
     void onlyTheHolderGetsAnOfferAndItWorksOnce() {
         String code = DogPack.issueLicence(node.engine, holder, chip);
@@ -140,7 +179,7 @@ class CredentialTest {
         Function<String, String> proof = nonce -> Jwt.signWithKey(
                 AttestationNodeFixture.keyOf(chip),
                 "openid4vci-proof+jwt",
-                Map.of("aud", offer.issuer(), "nonce", nonce));
+                Map.of("aud", offer.issuer(), "iat", 1, "nonce", nonce));
         assertRefused("credential.invalid-nonce", () -> credentials.issue(token, offer.type(), proof.apply("old")));
 
         change("revoke", false);

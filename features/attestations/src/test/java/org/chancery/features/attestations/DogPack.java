@@ -56,6 +56,13 @@ public final class DogPack {
                 <endEvent id="d4"/>
                 FLOWS(d0 d1 admit d3 d4)
               </process>
+              <process id="mistake" name="Revoke, and then fail" isExecutable="true">
+                <startEvent id="g0" FORM(change)/>
+                <serviceTask id="g1" TASK(closeEntry)>[ENTRY]</serviceTask>
+                <serviceTask id="g2" TASK(verifyCredential)>[credentialType=dog-licence]</serviceTask>
+                <endEvent id="g3"/>
+                FLOWS(g0 g1 g2 g3)
+              </process>
               <process id="sale" name="Sale of a dog" isExecutable="true">
                 <startEvent id="e0" FORM(apply)/>
                 <serviceTask id="e1" TASK(prepareDocument)>[documentName=contract;documentFields=chip,keeper;signers=applicant;documentReaders=amr]</serviceTask>
@@ -67,6 +74,7 @@ public final class DogPack {
                 FLOWS(e0 e1 sign e3 e4 e5 e6)
               </process>
               <process id="export" name="Export of a dog" isExecutable="true">
+                [publicFacts=chip]
                 <startEvent id="f0" FORM(change)/>
                 <serviceTask id="f1" TASK(awaitEndorsement)>[commitment=chip;endorsementPurpose=export;endorsers=north,south,west;endorsementsNeeded=2]</serviceTask>
                 <endEvent id="f2"/>

@@ -6,11 +6,13 @@ import static org.chancery.features.attestations.AttestationNodeFixture.assertRe
 import static org.chancery.features.attestations.AttestationNodeFixture.endorsement;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
+import org.chancery.features.attestations.token.Endorsement;
 import org.chancery.ledger.Sha256;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,6 +65,18 @@ class EndorsementTest {
     })
     void peerMustBeNamedByTheStepAndAllowedByTheRegister(String peer, String code) {
         assertRefused(code, () -> endorsements.add(endorsement(peer, "export", commitment)));
+    }
+
+    @Test
+    void endorsementFromBeforeTheRequestIsAReplay() {
+        String earlier = Endorsement.sign(
+                AttestationNodeFixture.keyOf("north"),
+                "https://north.example",
+                "export",
+                commitment,
+                Instant.now().minusSeconds(300));
+
+        assertRefused("refusal.replayed", () -> endorsements.add(earlier));
     }
 
     @Test

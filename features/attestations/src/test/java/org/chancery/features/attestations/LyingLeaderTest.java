@@ -63,6 +63,10 @@ class LyingLeaderTest {
                 .orElseThrow();
         if (member == null) {
             events.removeIf(matches);
+        } else if (member.equals("actor")) {
+            records.stream()
+                    .filter(record -> record.path("transitions") == events)
+                    .forEach(record -> ((ObjectNode) record.get("actor")).put("key", value));
         } else {
             ((ObjectNode) events.valueStream().filter(matches).findFirst().orElseThrow()).put(member, value);
         }
@@ -89,6 +93,8 @@ class LyingLeaderTest {
         "document-prepared, step, sign",
         "document-signed, , ",
         "document-signed, signer, buyer",
+        "document-signed, actor, AAAAAAAAAAAAAAAAAAAAAA",
+        "document-signed, hash, other",
         "document-signed, document, other",
         "document-sealed, , ",
         "document-sealed, seal, tax",
@@ -111,6 +117,12 @@ class LyingLeaderTest {
                                 endorsement("east", "export", COMMITMENT),
                                 endorsement("west", "export", COMMITMENT),
                                 endorsement("south", "import", COMMITMENT),
+                                Endorsement.sign(
+                                        AttestationNodeFixture.keyOf("south"),
+                                        "https://south.example",
+                                        "export",
+                                        COMMITMENT,
+                                        Instant.now().minusSeconds(3600)),
                                 endorsement("south", "export", other),
                                 "",
                                 Endorsement.sign(

@@ -3,6 +3,7 @@ package org.chancery.features.attestations;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,8 +14,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -131,8 +134,15 @@ class WalletIT {
         assertThat(check(checker, shown)).containsText("made for another request");
 
         Path saved = downloads.resolve("checker.html");
-        checker.waitForDownload(() -> checker.getByText("Save this page").click())
-                .saveAs(saved);
+        await().pollInSameThread()
+                .atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> { // the server keeps the page for some seconds
+                            checker.waitForDownload(() ->
+                                            checker.getByText("Save this page").click())
+                                    .saveAs(saved);
+                            return !Files.readString(saved).contains("\"lists\":[]");
+                        });
         DogPack.start(engine, founder, "revoke", Map.of("chip", chip));
         assertThat(check(checker, answer(card, checker))).containsText("revoked");
 
@@ -235,6 +245,8 @@ class WalletIT {
                     .setResponse(response)
                     .setBody(response.text().replace("over65=false", "over65=true")));
         });
+        card.getByText("Remove from this device").click();
+        card.getByText("Removed from this device").waitFor();
         card.getByText("Prove one fact only").click();
         card.getByLabel("over65").check();
         assertThat(check(checker, answer(card, checker))).containsText("The proof is wrong");

@@ -2,7 +2,9 @@ package org.chancery.features.attestations.conformance;
 
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.ModuleChecker;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.token.Endorsement;
+import org.chancery.features.attestations.token.Jwt;
 import org.chancery.features.attestations.token.TrustedIssuer;
 
 /**
@@ -42,13 +45,15 @@ final class AttestationChecker implements ModuleChecker {
     /** @param steps the open ones, by instance */
     private record CaseState(Map<String, Step> steps, Map<String, Document> documents) {}
 
-    private record Document(Set<String> signers, Set<String> signed) {}
+    private record Document(String hash, Set<String> signers, Set<String> signed) {}
 
     /**
+     * @param started in epoch milliseconds
      * @param commitment that of an endorsement step, once it is known; at most one
      * @param results the peers that have endorsed, or the type of the one event that the step must have
      */
     private record Step(
+            long started,
             String element,
             String template,
             Map<String, String> properties,
@@ -77,7 +82,7 @@ final class AttestationChecker implements ModuleChecker {
                 } else if (event.type().equals(CASE_ENDED)) {
                     state.cases().remove(event.caseName());
                 } else if (!event.uncheckable()) {
-                    apply(event);
+                    apply(event, events);
                 }
             } catch (ClassCastException | IllegalArgumentException | DateTimeException | EngineException malformed) {
                 require(false, event, ENDORSEMENT);
@@ -96,14 +101,14 @@ final class AttestationChecker implements ModuleChecker {
         }
     }
 
-    private void apply(Event event) {
+    private void apply(Event event, List<Event> record) {
         CaseState current =
                 state.cases().getOrDefault(event.caseName(), new CaseState(new TreeMap<>(), new TreeMap<>()));
         switch (event.type()) {
             case "started", "passed" ->
                 event.task()
                         .filter(task -> TEMPLATES.contains(task.template()))
-                        .ifPresent(task -> start(current, event, task));
+                        .ifPresent(task -> start(current, event, task, record));
             case "cancelled" -> current.steps().remove(instanceOf(event));
             case "completed" -> end(current, event);
             case "document-prepared" ->
@@ -111,19 +116,27 @@ final class AttestationChecker implements ModuleChecker {
                         .ifPresent(step -> current.documents()
                                 .put(
                                         event.text("document"),
-                                        new Document(TrustedIssuer.split(step.property("signers")), new TreeSet<>())));
+                                        new Document(
+                                                event.text("hash"),
+                                                TrustedIssuer.split(step.property("signers")),
+                                                new TreeSet<>())));
             case "document-sealed" ->
                 checkDocumentEvent(current, event, "sealDocument", "signature")
                         .ifPresent(step -> require(
-                                step.property("sealName").equals(event.text("seal"))
-                                        && current.documents().containsKey(event.text("document")),
+                                step.property("sealName").equals(event.text("seal")) && hasHash(current, event),
                                 event,
                                 DOCUMENT));
             case "document-signed" -> {
                 Optional<Document> document = Optional.ofNullable(
                                 current.documents().get(event.text("document")))
                         .filter(found -> found.signers().contains(event.text("signer")));
-                require(document.isPresent() && event.text("signature").matches(HASH), event, DOCUMENT);
+                require(
+                        document.isPresent()
+                                && hasHash(current, event)
+                                && event.participant().equals(event.text("signer"))
+                                && event.text("signature").matches(HASH),
+                        event,
+                        DOCUMENT);
                 document.ifPresent(found -> found.signed().add(event.text("signer")));
             }
             case "endorsement-requested" ->
@@ -151,25 +164,52 @@ final class AttestationChecker implements ModuleChecker {
         return event.type().equals("passed") ? "#" + event.number() : event.text("instance");
     }
 
-    private void start(CaseState current, Event event, Task task) {
+    private void start(CaseState current, Event event, Task task, List<Event> record) {
         Set<String> commitment = new HashSet<>();
         if (task.facts().get(task.properties().getOrDefault("commitment", "").strip()) instanceof String published) {
             commitment.add(published);
+        } else if (task.template().equals("awaitEndorsement")) {
+            report(CheckerFinding.Kind.NOT_JUDGED, event, "attestation-commitment");
         }
         current.steps()
                 .put(
                         instanceOf(event),
-                        new Step(task.element(), task.template(), task.properties(), commitment, new TreeSet<>()));
+                        new Step(
+                                event.recorded().toEpochMilli(),
+                                task.element(),
+                                task.template(),
+                                task.properties(),
+                                commitment,
+                                new TreeSet<>()));
         state.cases().put(event.caseName(), current);
+        if (task.template().equals("awaitEndorsement")) {
+            atEndOfRecord.add(() -> require(
+                    !current.steps().containsKey(instanceOf(event))
+                            || record.stream()
+                                    .anyMatch(other -> other.type().equals("endorsement-requested")
+                                            && other.text("step").equals(task.element())),
+                    event,
+                    ENDORSEMENT));
+        }
         if (event.type().equals("passed")) {
             end(current, event);
         }
     }
 
-    /** The event of a step that prepares a document follows the step's end. */
+    /**
+     * The event of a step that prepares a document follows the step's end. Events name only the element, so of two open
+     * instances, the one that is further along is taken to have ended.
+     */
     private void end(CaseState current, Event event) {
-        Step step = current.steps().get(instanceOf(event));
-        if (step != null) {
+        Step named = current.steps().get(instanceOf(event));
+        if (named != null) {
+            Map.Entry<String, Step> furthest = current.steps().entrySet().stream()
+                    .filter(open -> open.getValue().element().equals(named.element())
+                            && open.getValue().commitment().equals(named.commitment()))
+                    .max(Comparator.comparingInt(
+                            open -> open.getValue().results().size()))
+                    .orElseThrow();
+            Step step = named.template().equals("prepareDocument") ? named : furthest.setValue(named);
             Runnable check = () -> checkEnd(current, step, event);
             if (step.template().equals("prepareDocument")) {
                 atEndOfRecord.add(check);
@@ -177,6 +217,12 @@ final class AttestationChecker implements ModuleChecker {
                 check.run();
             }
         }
+    }
+
+    private static boolean hasHash(CaseState current, Event event) {
+        return Optional.ofNullable(current.documents().get(event.text("document")))
+                .filter(document -> document.hash().equals(event.text("hash")))
+                .isPresent();
     }
 
     private static Stream<Step> findSteps(CaseState current, Event event, String template) {
@@ -199,7 +245,10 @@ final class AttestationChecker implements ModuleChecker {
         return state.trust()
                 .findCandidates(event.recorded())
                 .filter(peer -> TrustedIssuer.split(step.property("endorsers")).contains(peer.name()))
-                .flatMap(peer -> verify(event, peer).stream())
+                .flatMap(peer -> Stream.of(event.recorded(), event.recorded().minus(TrustHistory.MAX_DELAY))
+                        .flatMap(time -> verify(event, peer, time).stream()))
+                .filter(endorsement -> endorsement.isFreshFor(
+                        Instant.ofEpochMilli(step.started()).minus(Jwt.CLOCK_SKEW)))
                 .filter(endorsement -> step.commitment().contains(endorsement.commitment())
                         && endorsement.purpose().equals(step.property("endorsementPurpose")))
                 .findFirst()
@@ -207,12 +256,10 @@ final class AttestationChecker implements ModuleChecker {
                 .orElse(false);
     }
 
-    private static Optional<Endorsement> verify(Event event, TrustedIssuer peer) {
+    private static Optional<Endorsement> verify(Event event, TrustedIssuer peer, Instant time) {
         try {
             return Optional.of(Endorsement.verify(
-                    event.text("endorsement"),
-                    url -> Optional.of(peer).filter(any -> url.equals(peer.url())),
-                    event.recorded()));
+                    event.text("endorsement"), url -> Optional.of(peer).filter(any -> url.equals(peer.url())), time));
         } catch (EngineException.NotPermitted refused) {
             return Optional.empty();
         }
@@ -239,15 +286,13 @@ final class AttestationChecker implements ModuleChecker {
 
     private void require(boolean condition, Event event, String code) {
         if (!condition) {
-            findings.add(new CheckerFinding(
-                    CheckerFinding.Kind.DEVIATION,
-                    event.caseName(),
-                    event.leaf(),
-                    event.number(),
-                    event.text("element"),
-                    code,
-                    Map.of()));
+            report(CheckerFinding.Kind.DEVIATION, event, code);
         }
+    }
+
+    private void report(CheckerFinding.Kind kind, Event event, String code) {
+        findings.add(new CheckerFinding(
+                kind, event.caseName(), event.leaf(), event.number(), event.text("element"), code, Map.of()));
     }
 
     @Override

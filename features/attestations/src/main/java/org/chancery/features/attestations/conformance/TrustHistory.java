@@ -17,7 +17,7 @@ import org.chancery.features.attestations.token.TrustedIssuer;
 record TrustHistory(Map<String, List<Version>> versions) {
 
     /** The engine reads the register without a lock, so an endorsement may commit this long after a change. */
-    private static final Duration MAX_DELAY = Duration.ofMinutes(10);
+    static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
     private static final int MAX_VERSIONS = 20;
 

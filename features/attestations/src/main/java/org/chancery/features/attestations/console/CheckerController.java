@@ -1,11 +1,14 @@
 package org.chancery.features.attestations.console;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Serves the checker: one file with its script, the trust register and the status lists, so that it works offline. */
 @RestController
 @AnonymousAllowed
-record CheckerController(AttestationScreenContext context) implements PortalModule {
+class CheckerController implements PortalModule {
 
     static final String PATH = "check/credential";
 
@@ -41,6 +44,17 @@ record CheckerController(AttestationScreenContext context) implements PortalModu
     private static final String POLICY =
             "default-src 'none'; script-src 'sha256-%s'; style-src 'sha256-%s'; connect-src http: https:; base-uri 'none'; form-action 'none'"
                     .formatted(hash(SCRIPT), hash(STYLE));
+
+    /** Anyone can ask for the page, and it signs every status list. An online checker asks for a newer list anyway. */
+    private static final Duration CACHE_TIME = Duration.ofSeconds(10);
+
+    private final AttestationScreenContext context;
+    private final LoadingCache<Locale, String> pages =
+            Caffeine.newBuilder().expireAfterWrite(CACHE_TIME).build(this::render);
+
+    CheckerController(AttestationScreenContext context) {
+        this.context = context;
+    }
 
     private static String read(String name) {
         try (InputStream in = CheckerController.class.getResourceAsStream(name)) {
@@ -61,10 +75,21 @@ record CheckerController(AttestationScreenContext context) implements PortalModu
 
     @GetMapping("/" + PATH)
     ResponseEntity<String> showChecker(HttpServletRequest request) {
+        ContentSecurityPolicyFilter.replacePolicy(POLICY + "; frame-ancestors 'none'");
+        ResponseEntity.BodyBuilder response =
+                ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8));
         Locale locale = PortalRenderer.locale(request);
+        if (request.getParameter("save") != null) {
+            response.header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=checker.html");
+        }
+        return response.body(pages.get(locale));
+    }
+
+    private String render(Locale locale) {
         context.requireCurrent();
         CredentialService credentials = context.credentials();
         Map<String, Object> data = new TreeMap<>(context.scriptTexts(locale));
+        data.put("created", context.office().clock().instant().getEpochSecond());
         data.put("url", context.office().url() + "/" + PATH);
         data.put("bbsKey", context.office().bbs().publicKey());
         data.put(
@@ -79,13 +104,7 @@ record CheckerController(AttestationScreenContext context) implements PortalModu
                                         .mapToObj(credentials::statusList),
                                 context.presentations().listStatusCopies().stream())
                         .toList());
-        ContentSecurityPolicyFilter.replacePolicy(POLICY + "; frame-ancestors 'none'");
-        ResponseEntity.BodyBuilder response =
-                ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8));
-        if (request.getParameter("save") != null) {
-            response.header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=checker.html");
-        }
-        return response.body("""
+        return """
                 <!doctype html><html lang="%s"><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="%s">
                 <meta name="viewport" content="width=device-width, initial-scale=1"><title>%s</title><style>%s</style>
                 <main></main><script type="application/json" id="data">%s</script><script>%s</script></html>
@@ -95,7 +114,7 @@ record CheckerController(AttestationScreenContext context) implements PortalModu
                         context.messages().getTranslation("checker.title", locale),
                         STYLE,
                         JsonCodec.write(data).replace("<", "\\u003c"),
-                        SCRIPT));
+                        SCRIPT);
     }
 
     private static Map<String, Object> toJson(TrustedIssuer issuer) {

@@ -35,7 +35,13 @@ record DossierExporter(AttestationScreenContext context, LogKeyFile keyFile) {
         addAttachments(user, caseNumber, files, report);
         for (SignatureService.Summary document : context.signatures().list(user, caseNumber)) {
             String path = Dossier.DOCUMENTS + document.number() + "-" + document.name() + Dossier.TEXT;
-            SignatureService.Content content = context.signatures().get(user, caseNumber, document.number());
+            SignatureService.Content content;
+            try {
+                content = context.signatures().get(user, caseNumber, document.number());
+            } catch (EngineException.NotPermitted erasedOrDenied) {
+                report.addOmitted(1);
+                continue;
+            }
             files.put(path, content.bytes());
             for (SignatureService.PartySignature signed : content.signatures()) {
                 addText.accept(
@@ -92,6 +98,6 @@ record DossierExporter(AttestationScreenContext context, LogKeyFile keyFile) {
             files.put(path + Dossier.SALT, document.salt().getBytes(StandardCharsets.US_ASCII));
             report.addAttachment(path, document);
         }
-        report.setOmitted(all.size() - shown.size());
+        report.addOmitted(all.size() - shown.size());
     }
 }

@@ -71,9 +71,9 @@ final class DossierReport {
         });
     }
 
-    /** @param count the attachments that are hidden from the user, withdrawn or erased */
-    void setOmitted(int count) {
-        omitted = count;
+    /** @param count the attachments or texts that are hidden from the user, withdrawn or erased */
+    void addOmitted(int count) {
+        omitted += count;
     }
 
     private static Element toItem(String path, String title, List<String> lines) {
@@ -132,6 +132,9 @@ final class DossierReport {
                 new ArrayList<>(page.t("report.limits.text").lines().toList());
         if (office.seals() instanceof BuiltInSeals) {
             limits.add(page.t("report.built-in"));
+        }
+        if (office.ownTime()) {
+            limits.add(page.t("report.own-time"));
         }
         page.add(
                 section(page.t("report.history"), list("ol", history)),

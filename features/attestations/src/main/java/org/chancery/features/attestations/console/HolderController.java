@@ -2,17 +2,18 @@ package org.chancery.features.attestations.console;
 
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.api.LogKeyFile;
-import org.chancery.console.shell.DownloadResponses;
 import org.chancery.engine.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.dossier.AsicContainer;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -30,7 +31,7 @@ class HolderController {
     private final AttestationScreenContext context;
     private final DossierExporter exporter;
 
-    /** A dossier is held in memory. */
+    /** A dossier is held in memory until it has been sent. */
     private final Semaphore exports = new Semaphore(MAX_EXPORTS);
 
     HolderController(AttestationScreenContext context, LogKeyFile keyFile) {
@@ -62,20 +63,25 @@ class HolderController {
                 PresentView.SCHEME
                         + context.presentations()
                                 .request(CurrentUser.actor(), type, claims)
-                                .toQuery(false));
+                                .toQuery());
     }
 
     @Operation(summary = "Returns a case as a sealed ASiC-E dossier")
     @GetMapping({"/api/dossiers/{number}", "/" + DOSSIERS + "{number}"})
-    ResponseEntity<byte[]> exportDossier(@PathVariable String number) {
+    void exportDossier(@PathVariable String number, HttpServletResponse response) throws IOException {
         if (!exports.tryAcquire()) {
             throw new EngineException.NotCurrent(null);
         }
         try {
-            return DownloadResponses.of(
-                    number + ".asice",
-                    MediaType.parseMediaType(AsicContainer.MEDIA_TYPE),
-                    exporter.export(CurrentUser.actor(), number));
+            byte[] dossier = exporter.export(CurrentUser.actor(), number);
+            response.setContentType(AsicContainer.MEDIA_TYPE);
+            response.setHeader(
+                    HttpHeaders.CONTENT_DISPOSITION,
+                    ContentDisposition.attachment()
+                            .filename(number + ".asice")
+                            .build()
+                            .toString());
+            response.getOutputStream().write(dossier);
         } finally {
             exports.release();
         }

@@ -18,6 +18,7 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.EndorsementService;
+import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.Refusal;
@@ -55,10 +56,16 @@ record IssuerController(AttestationScreenContext context) {
 
     /** The error codes of RFC 6749, 5.2, RFC 6750, 3.1 and OpenID4VCI, 8.3.1. */
     private static final Map<String, String> ERRORS = Map.of(
-            "credential.invalid-grant", "invalid_grant",
-            "credential.invalid-token", "invalid_token",
-            "credential.invalid-nonce", "invalid_nonce",
-            "credential.unknown-type", "unknown_credential_configuration");
+            "credential.invalid-grant",
+            "invalid_grant",
+            "credential.grant-type",
+            "unsupported_grant_type",
+            "credential.invalid-token",
+            "invalid_token",
+            "credential.invalid-nonce",
+            "invalid_nonce",
+            "credential.unknown-type",
+            "unknown_credential_configuration");
 
     @GetMapping(ISSUER_METADATA)
     Map<String, Object> describeIssuer() {
@@ -160,9 +167,10 @@ record IssuerController(AttestationScreenContext context) {
     @PostMapping(PATH + "/token")
     Map<String, Object> redeemCode(HttpServletRequest request) {
         Function<String, Optional<String>> form = PortalRenderer.parameters(request);
-        String code = form.apply("pre-authorized_code")
-                .filter(any -> form.apply("grant_type").equals(Optional.of(CredentialService.GRANT_TYPE)))
-                .orElse("");
+        if (!form.apply("grant_type").equals(Optional.of(CredentialService.GRANT_TYPE))) {
+            throw new EngineException.NotPermitted("credential.grant-type", Map.of());
+        }
+        String code = form.apply("pre-authorized_code").orElse("");
         return Map.of(
                 "access_token",
                 context.credentials().redeem(code),
@@ -201,6 +209,17 @@ record IssuerController(AttestationScreenContext context) {
                 .body(context.credentials().statusList(number));
     }
 
+    /** The response mode {@code direct_post} of OpenID for Verifiable Presentations 1.0, 8.2. */
+    @PostMapping(PresentationService.PATH)
+    Map<String, Object> acceptPresentation(HttpServletRequest request) {
+        Function<String, Optional<String>> form = PortalRenderer.parameters(request);
+        context.presentations()
+                .accept(
+                        form.apply("state").orElse(""),
+                        PresentationService.unwrap(form.apply("vp_token").orElse("")));
+        return Map.of();
+    }
+
     /** A peer's connector calls this. */
     @PostMapping(PATH + "/endorsements")
     Map<String, Object> addEndorsement(@RequestBody JsonNode request) {
@@ -216,11 +235,7 @@ record IssuerController(AttestationScreenContext context) {
                 request.getRequestURI().endsWith("/credential") && error.code().startsWith(Refusal.PREFIX)
                         ? "invalid_proof"
                         : "invalid_request";
-        return toError(context, ERRORS.getOrDefault(error.code(), other), error);
-    }
-
-    static ResponseEntity<Map<String, String>> toError(
-            AttestationScreenContext context, String code, EngineException error) {
+        String code = ERRORS.getOrDefault(error.code(), other);
         ResponseEntity.BodyBuilder response = code.equals("invalid_token")
                 ? ResponseEntity.status(HttpStatus.UNAUTHORIZED)
                         .header(HttpHeaders.WWW_AUTHENTICATE, "Bearer error=\"invalid_token\"")

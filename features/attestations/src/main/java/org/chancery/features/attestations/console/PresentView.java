@@ -2,6 +2,7 @@ package org.chancery.features.attestations.console;
 
 import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.ListItem;
@@ -15,19 +16,26 @@ import jakarta.annotation.security.PermitAll;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.EngineException;
 import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.token.TrustedIssuer;
 
-/** Asks for a credential that a form needs. The URL has its {@code type} and the {@code claims}, with commas. */
-@Route("present")
+/** Asks for a credential that a form needs. The URL has its {@code type} and the {@code claims}, with commas; or else a wallet's answer, as its fragment. */
+@Route(PresentationService.PAGE)
 @PermitAll
 public class PresentView extends AbstractConsoleView implements BeforeEnterObserver {
 
     static final String SCHEME = "openid4vp://?";
+
+    /** Also removes it from the browser's history. */
+    private static final String TAKE_FRAGMENT =
+            "const fragment = location.hash.slice(1); history.replaceState(history.state, '', location.pathname); return fragment;";
 
     private final transient AttestationScreenContext context;
 
@@ -41,21 +49,38 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
         QueryParameters query = event.getLocation().getQueryParameters();
         removeAll();
         add(new H1(t("present.title")));
-        context.errors()
-                .reportIn(
-                        this,
-                        () -> show(context.presentations()
-                                .request(
-                                        CurrentUser.actor(),
-                                        query.getSingleParameter("type").orElse(""),
-                                        List.copyOf(new TreeSet<>(TrustedIssuer.split(query.getSingleParameter("claims")
-                                                .orElse("")))))));
-        event.getUI().getPage().addJavaScript(WalletView.SCRIPT);
+        Optional<String> type = query.getSingleParameter("type");
+        if (type.isPresent()) {
+            List<String> claims = List.copyOf(new TreeSet<>(
+                    TrustedIssuer.split(query.getSingleParameter("claims").orElse(""))));
+            Div content = new Div();
+            add(content);
+            context.errors().reportIn(content, () -> showRequest(content, type.get(), claims));
+            event.getUI().getPage().addJavaScript(WalletView.SCRIPT);
+        } else {
+            event.getUI().getPage().executeJs(TAKE_FRAGMENT).then(String.class, this::showResult);
+        }
     }
 
-    private void show(PresentationService.Request request) {
+    private void showResult(String fragment) {
+        QueryParameters answer = QueryParameters.fromString(fragment);
+        try {
+            context.presentations()
+                    .acceptRedirect(
+                            CurrentUser.actor(),
+                            answer.getSingleParameter("state").orElse(""),
+                            PresentationService.unwrap(
+                                    answer.getSingleParameter("vp_token").orElse("")));
+            add(MessageBanner.done(t("present.accepted"), t("present.accepted.text")));
+        } catch (EngineException refusal) {
+            add(MessageBanner.problem(t("present.refused"), context.errors().text(refusal, getLocale())));
+        }
+    }
+
+    private void showRequest(Div content, String type, List<String> claims) {
+        PresentationService.Request request = context.presentations().request(CurrentUser.actor(), type, claims, true);
         String walletPath =
-                "/" + WalletView.ROUTE + "?request=" + URLEncoder.encode(request.toQuery(true), StandardCharsets.UTF_8);
+                "/" + WalletView.ROUTE + "?request=" + URLEncoder.encode(request.toQuery(), StandardCharsets.UTF_8);
         UnorderedList wallets = new UnorderedList();
         for (TrustedIssuer issuer : context.presentations().listIssuers()) {
             if (issuer.url().matches("https?://.*")
@@ -70,7 +95,10 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
                 wallets.add(new ListItem(link));
             }
         }
-        String uri = SCHEME + request.toQuery(false);
+        String uri = SCHEME
+                + context.presentations()
+                        .request(CurrentUser.actor(), type, claims)
+                        .toQuery();
         HtmlContainer code = new HtmlContainer("chancery-qr");
         code.getElement()
                 .setAttribute("data-text", uri)
@@ -78,7 +106,7 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
                 .setAttribute("aria-label", t("present.code"));
         Anchor app = new Anchor(uri, t("present.app.open"));
         app.setRouterIgnore(true);
-        add(
+        content.add(
                 Widgets.lead(t("present.lead")),
                 wallets,
                 new H2(t("present.app")),

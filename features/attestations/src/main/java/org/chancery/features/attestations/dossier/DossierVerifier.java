@@ -7,6 +7,8 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bouncycastle.cert.X509CertificateHolder;
+import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.conformance.ModuleChecker;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.pki.CadesSignature;
 import org.chancery.features.attestations.pki.Signer;
@@ -33,6 +39,9 @@ import org.chancery.ledger.verify.WitnessPolicy;
  * @param policy the ledger's keys and witnesses, from a source other than the dossier
  */
 public record DossierVerifier(List<X509CertificateHolder> authorities, WitnessPolicy policy) {
+
+    private static final Pattern DOCUMENT =
+            Pattern.compile("(?<text>documents/\\d+-(?<name>[\\w-]+)\\.txt)(\\.(?<signer>[\\w-]+)\\.(json|tst|p7s))?");
 
     /** Each has the text {@code dossier.problem.NAME}. */
     public enum Problem {
@@ -88,7 +97,7 @@ public record DossierVerifier(List<X509CertificateHolder> authorities, WitnessPo
 
     /** The office could have sealed anything, so the content must also match the ledger. */
     private void checkContent(SortedMap<String, byte[]> files, List<Finding> findings) {
-        StringBuilder records = new StringBuilder();
+        List<ModuleChecker.Event> events = new ArrayList<>();
         ReceiptVerifier receipts = new ReceiptVerifier(
                 policy.logs().stream().map(WitnessPolicy.Log::key).toList(), policy);
         try {
@@ -100,15 +109,24 @@ public record DossierVerifier(List<X509CertificateHolder> authorities, WitnessPo
                 .filter(name -> name.startsWith(Dossier.RECEIPTS))
                 .toList()) {
             if (receipts.verify(files.get(path)) instanceof ReceiptVerdict.Valid valid) {
-                records.append(valid.record());
+                events.addAll(
+                        LedgerConformance.eventsIn(valid.index(), valid.record().getBytes(StandardCharsets.UTF_8)));
             } else {
                 findings.add(new Finding(path, Problem.RECEIPT));
             }
         }
-        if (records.isEmpty()) {
+        // A record can concern several cases, so the dossier's case is the one with the earliest event.
+        events.removeIf(event -> event.caseName().isEmpty());
+        Optional<String> caseName = events.stream()
+                .min(Comparator.comparingLong(ModuleChecker.Event::leaf))
+                .map(ModuleChecker.Event::caseName);
+        if (caseName.isEmpty()) {
             findings.add(new Finding(Dossier.RECEIPTS, Problem.MISSING));
         }
-        Predicate<String> recorded = hash -> records.indexOf('"' + hash + '"') >= 0;
+        Predicate<Map<String, String>> recorded = expected -> events.stream()
+                .anyMatch(event -> caseName.get().equals(event.caseName())
+                        && expected.entrySet().stream()
+                                .allMatch(member -> member.getValue().equals(event.text(member.getKey()))));
         files.keySet().forEach(path -> {
             try {
                 checkFile(files, path, recorded).ifPresent(problem -> findings.add(new Finding(path, problem)));
@@ -118,39 +136,56 @@ public record DossierVerifier(List<X509CertificateHolder> authorities, WitnessPo
         });
     }
 
-    private Optional<Problem> checkFile(Map<String, byte[]> files, String path, Predicate<String> recorded)
+    /** @param recorded tests whether one event of the case has all these members */
+    private Optional<Problem> checkFile(Map<String, byte[]> files, String path, Predicate<Map<String, String>> recorded)
             throws GeneralSecurityException {
-        byte[] content = files.get(path);
-        Optional<Problem> problem = Optional.empty();
-        String hash;
         if (path.startsWith(Dossier.ATTACHMENTS) && !path.endsWith(Dossier.SALT)) {
-            hash = Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(Sha256.hmac(HexFormat.of().parseHex(text(files, path + Dossier.SALT)), content));
-        } else if (path.startsWith(Dossier.DOCUMENTS) && path.endsWith(Dossier.TEXT)) {
-            hash = Sha256.base64Url(content);
-        } else if (path.startsWith(Dossier.DOCUMENTS) && path.endsWith(Dossier.SEAL)) {
-            CadesSignature seal = CadesSignature.verify(content, signedText(files, path));
-            problem = checkAuthorities(seal);
-            hash = Sha256.base64Url(seal.value());
-        } else if (path.startsWith(Dossier.DOCUMENTS) && path.endsWith(Dossier.PASSKEY)) {
-            Dossier.PasskeyFile file = JsonCodec.read(text(files, path), Dossier.PasskeyFile.class);
-            file.signature().verify(signedText(files, path));
-            TimeStamp stamp = TimeStamp.verify(
-                    files.get(path.substring(0, path.length() - Dossier.PASSKEY.length()) + Dossier.TIME_STAMP),
-                    file.signature().signature());
-            boolean blocked =
-                    !file.blockedFrom().isEmpty() && !stamp.time().isBefore(Instant.parse(file.blockedFrom()));
-            problem = blocked ? Optional.of(Problem.KEY_BLOCKED) : checkAuthority(stamp.authority(), stamp.time());
-            hash = Sha256.base64Url(file.signature().signature());
-        } else {
-            return Optional.empty();
+            byte[] commitment = Sha256.hmac(HexFormat.of().parseHex(text(files, path + Dossier.SALT)), files.get(path));
+            return require(
+                    recorded.test(Map.of(
+                            "type",
+                            "attached",
+                            "document",
+                            Base64.getUrlEncoder().withoutPadding().encodeToString(commitment))),
+                    Problem.NOT_IN_LEDGER);
         }
-        return problem.or(() -> Optional.of(Problem.NOT_IN_LEDGER).filter(any -> !recorded.test(hash)));
+        Matcher name = DOCUMENT.matcher(path);
+        if (!name.matches()) {
+            return require(!path.startsWith(Dossier.DOCUMENTS), Problem.NOT_IN_LEDGER);
+        }
+        byte[] text = files.get(name.group("text"));
+        String signer = name.group("signer");
+        Map<String, String> event = new HashMap<>(
+                Map.of("type", "document-prepared", "document", name.group("name"), "hash", Sha256.base64Url(text)));
+        Optional<Problem> problem = Optional.empty();
+        if (path.endsWith(Dossier.SEAL)) {
+            CadesSignature seal = CadesSignature.verify(files.get(path), text);
+            problem = checkAuthorities(seal);
+            event.putAll(
+                    Map.of("type", "document-sealed", "seal", signer, "signature", Sha256.base64Url(seal.value())));
+        } else if (signer != null) { // the signature and its time stamp are checked together
+            String base = name.group("text") + "." + signer;
+            Dossier.PasskeyFile file = JsonCodec.read(text(files, base + Dossier.PASSKEY), Dossier.PasskeyFile.class);
+            file.signature().verify(text);
+            TimeStamp stamp = TimeStamp.verify(
+                    files.get(base + Dossier.TIME_STAMP), file.signature().signature());
+            problem = require(
+                            file.blockedFrom().isEmpty() || stamp.time().isBefore(Instant.parse(file.blockedFrom())),
+                            Problem.KEY_BLOCKED)
+                    .or(() -> checkAuthority(stamp.authority(), stamp.time()));
+            event.putAll(Map.of(
+                    "type",
+                    "document-signed",
+                    "signer",
+                    signer,
+                    "signature",
+                    Sha256.base64Url(file.signature().signature())));
+        }
+        return problem.or(() -> require(recorded.test(event), Problem.NOT_IN_LEDGER));
     }
 
-    private static byte[] signedText(Map<String, byte[]> files, String signature) {
-        return files.get(signature.substring(0, signature.indexOf(Dossier.TEXT + ".")) + Dossier.TEXT);
+    private static Optional<Problem> require(boolean condition, Problem otherwise) {
+        return condition ? Optional.empty() : Optional.of(otherwise);
     }
 
     private static String text(Map<String, byte[]> files, String path) {
@@ -164,6 +199,6 @@ public record DossierVerifier(List<X509CertificateHolder> authorities, WitnessPo
     }
 
     private Optional<Problem> checkAuthority(Signer signer, Instant time) {
-        return Optional.of(Problem.UNKNOWN_AUTHORITY).filter(any -> !signer.isCertifiedBy(authorities, time));
+        return require(signer.isCertifiedBy(authorities, time), Problem.UNKNOWN_AUTHORITY);
     }
 }

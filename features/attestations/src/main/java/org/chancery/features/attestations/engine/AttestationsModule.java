@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.LookupExtension;
 import org.chancery.engine.model.DeploymentExtension;
+import org.chancery.engine.model.DeploymentExtension.Pack;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.scenario.ScenarioExtension.Sentence;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
 import org.chancery.engine.template.TemplateProperties;
@@ -27,6 +29,7 @@ import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.conformance.AttestationConformance;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.task.Task;
 
 /** Connects credentials, signatures and endorsements to the engine. */
 public final class AttestationsModule
@@ -97,6 +100,8 @@ public final class AttestationsModule
                 switch (task.template()) {
                     case VerifyCredentialTask any when task.sharded() -> "attestation.main-shard";
                     case AwaitEndorsementTask any when task.sharded() -> "attestation.main-shard";
+                    case AwaitEndorsementTask wait
+                    when !task.publicFacts().contains(wait.commitment()) -> "attestation.private-commitment";
                     case AwaitEndorsementTask any when task.multiInstance() -> "attestation.multi-instance";
                     case SealDocumentTask any when task.multiInstance() -> "attestation.multi-instance";
                     case PrepareDocumentTask any when task.multiInstance() -> "attestation.multi-instance";

@@ -44,7 +44,13 @@ record AwaitEndorsementTask(String commitment, String purpose, Set<String> peers
                         context.caseNumber(),
                         value,
                         new EndorsementService.Progress(
-                                context.elementId(), purpose, value, new TreeSet<>(peers), needed, new TreeSet<>()));
+                                context.elementId(),
+                                purpose,
+                                value,
+                                context.now().toEpochMilli(),
+                                new TreeSet<>(peers),
+                                needed,
+                                new TreeSet<>()));
         context.transitions()
                 .add(context.transitions()
                         .newTransition("endorsement-requested")

@@ -47,6 +47,15 @@ record CredentialRepository(Connection connection) {
         return query("OFFER_", offer).stream().findFirst();
     }
 
+    Optional<Row> find(int list, int index) {
+        return Jdbc.first(
+                connection,
+                "select CODE_ from CH_CREDENTIAL where LIST_ = ? and INDEX_ = ?",
+                row -> new Row(list, index, row.getString(1)),
+                list,
+                index);
+    }
+
     List<Row> findByDocument(String code) {
         return query("CODE_", code);
     }

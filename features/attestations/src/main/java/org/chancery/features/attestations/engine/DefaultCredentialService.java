@@ -1,5 +1,7 @@
 package org.chancery.features.attestations.engine;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jose.jwk.ECKey;
 import java.sql.Connection;
 import java.time.Instant;
@@ -27,16 +29,25 @@ import org.chancery.features.registers.IssuedDocumentService.Claims;
 import org.chancery.ledger.TreeHead;
 
 /** Keeps offers, access tokens and nonces in {@link EncryptedTokens}, so that only redeeming an offer writes a record. */
-record DefaultCredentialService(AttestationContext context, OwnStatusLists statusLists) implements CredentialService {
+record DefaultCredentialService(
+        AttestationContext context, OwnStatusLists statusLists, Cache<List<Object>, Predicates> signed)
+        implements CredentialService {
 
     /** Bounds the records that one holder can cause. */
     private static final int MAX_PER_DOCUMENT = 100;
+
+    /** A BBS credential is signed once a day, however often its holder asks. */
+    private static final int MAX_CACHED = 10_000;
 
     private record OfferCode(String id, String holder, String document) {}
 
     private record AccessToken(String holder, String document, int list, int index) {}
 
     private record Nonce(String random) {}
+
+    DefaultCredentialService(AttestationContext context, OwnStatusLists statusLists) {
+        this(context, statusLists, Caffeine.newBuilder().maximumSize(MAX_CACHED).build());
+    }
 
     @Override
     public Offer offer(Actor holder, String documentCode) {
@@ -117,8 +128,8 @@ record DefaultCredentialService(AttestationContext context, OwnStatusLists statu
         Office office = context.office();
         ECKey holderKey = verifyProof(proof, office);
         // Checked again, and after the row: a status list has missed any change that came before the row.
-        if (context.run(connection -> new CredentialRepository(connection).findByDocument(access.document())).stream()
-                .noneMatch(row -> row.list() == access.list() && row.index() == access.index())) {
+        if (context.run(connection -> new CredentialRepository(connection).find(access.list(), access.index()))
+                .isEmpty()) {
             throw new EngineException.NotCurrent(null);
         }
         Claims claims = requireValid(access.holder(), access.document());
@@ -165,6 +176,7 @@ record DefaultCredentialService(AttestationContext context, OwnStatusLists statu
                 .filter(proof::isSignedBy)
                 .orElseThrow(Refusal.KEY_BINDING::exception);
         Refusal.REPLAYED.unless(proof.text("aud").equals(office.url()));
+        Refusal.MALFORMED.unless(proof.time("iat").isPresent());
         read(proof.text("nonce"), Nonce.class, "credential.invalid-nonce");
         return key;
     }
@@ -186,6 +198,10 @@ record DefaultCredentialService(AttestationContext context, OwnStatusLists statu
                         .plusDays(1)
                         .atStartOfDay(context.module().config().zone())
                         .toEpochSecond())));
+        return signed.get(List.of(documentCode, header), any -> sign(office, header, claims));
+    }
+
+    private static Predicates sign(Office office, String header, Claims claims) {
         // The random last message is never disclosed. Without it, all holders with the same answers would share one
         // signature.
         List<String> messages = Stream.of(

@@ -1,5 +1,6 @@
 package org.chancery.features.attestations.engine;
 
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ record DefaultEndorsementService(AttestationContext context) implements Endorsem
             }
             waiting.values().removeIf(progress -> !progress.peers().contains(endorsement.peer()));
             Refusal.UNAUTHORISED_ISSUER.unless(!waiting.isEmpty());
+            waiting.values().removeIf(progress -> !endorsement.isFreshFor(Instant.ofEpochMilli(progress.requested())));
+            Refusal.REPLAYED.unless(!waiting.isEmpty());
             waiting.values().removeIf(progress -> !progress.endorsed().add(endorsement.peer()));
             Refusal.DUPLICATE.unless(!waiting.isEmpty());
             waiting.forEach((step, progress) -> advance(steps, step, progress, token));

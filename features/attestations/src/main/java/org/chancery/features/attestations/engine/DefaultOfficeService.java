@@ -51,6 +51,7 @@ final class DefaultOfficeService implements OfficeService {
                 settings.url().get(),
                 seals,
                 settings.timeStamps().orElseGet(() -> TimeStampAuthority.builtIn(seals, clock)),
+                settings.timeStamps().isEmpty(),
                 new BbsSigner(Sha256.hmac(secret, "bbs")),
                 new EncryptedTokens(Sha256.hmac(secret, "tokens"), clock),
                 clock);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
@@ -31,30 +32,49 @@ record DefaultPresentationService(AttestationContext context, OwnStatusLists own
     private static final Duration REQUEST_LIFETIME = Duration.ofMinutes(10);
     private static final int MAX_CLAIMS = 20;
 
-    private record State(String person, String vct, List<String> claims) {}
+    private record State(String person, String vct, List<String> claims, boolean redirect) {}
 
     @Override
-    public Request request(Actor user, String type, List<String> claims) {
+    public Request request(Actor user, String type, List<String> claims, boolean redirect) {
         if (!type.matches(TYPE)
                 || claims.size() > MAX_CLAIMS
                 || !claims.stream().allMatch(claim -> claim.matches(TemplateProperties.VARIABLE))) {
             throw new EngineException.InvalidInput("type", "presentation.request", Map.of());
         }
-        State state = new State(user.personId(), Credential.toVct(type), claims);
+        State state = new State(user.personId(), Credential.toVct(type), claims, redirect);
         return toRequest(context.office().tokens().write(state, REQUEST_LIFETIME), state);
     }
 
     private Request toRequest(String token, State state) {
-        return new Request(context.office().url() + PATH, token, state.vct(), state.claims());
+        return new Request(
+                context.office().url() + (state.redirect() ? "/" + PAGE : PATH),
+                state.redirect(),
+                token,
+                state.vct(),
+                state.claims());
     }
 
     @Override
     public void accept(String token, String text) {
+        accept(token, text, state -> !state.redirect());
+    }
+
+    @Override
+    public void acceptRedirect(Actor user, String token, String text) {
+        accept(token, text, state -> state.redirect() && state.person().equals(user.personId()));
+    }
+
+    private void accept(String token, String text, Predicate<State> isExpected) {
         State state = context.office()
                 .tokens()
                 .read(token, State.class)
                 .orElseThrow(() -> new EngineException.NotPermitted("presentation.expired", Map.of()));
+        if (!isExpected.test(state)) {
+            throw new EngineException.NotPermitted("presentation.other-user", Map.of());
+        }
         Request request = toRequest(token, state);
+        Refusal.REPLAYED.unless(!context.run(
+                connection -> presentations(connection).exists(request.nonce()))); // before any issuer is called
         Presentation verified =
                 verifier(foreign::fetch).verify(text, state.vct(), request.clientId(), request.nonce(), context.now());
         Refusal.INCOMPLETE.unless(verified.claims().keySet().containsAll(state.claims()));
@@ -66,14 +86,15 @@ record DefaultPresentationService(AttestationContext context, OwnStatusLists own
                         AttestationContext.citizen(state.person()),
                         connection -> presentations(connection)
                                 .insert(request.nonce(), state.person(), state.vct(), context.now(), verified));
+        foreign.saveFetched();
     }
 
     private CredentialVerifier verifier(BiFunction<TrustedIssuer, String, Optional<StatusList>> foreignLists) {
         String prefix = context.office().url() + CredentialService.STATUS_PATH;
         return new CredentialVerifier(
                 context.registers()::findIssuer,
-                (issuer, uri) -> uri.matches(Pattern.quote(prefix) + "\\d{1,9}")
-                        ? own.find(Integer.parseInt(uri.substring(prefix.length())))
+                (issuer, uri, index) -> uri.matches(Pattern.quote(prefix) + "\\d{1,9}")
+                        ? own.findOne(Integer.parseInt(uri.substring(prefix.length())), index)
                         : foreignLists.apply(issuer, uri));
     }
 

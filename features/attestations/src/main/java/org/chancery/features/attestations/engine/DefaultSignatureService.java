@@ -166,6 +166,7 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
                     new CaseEventRecorder(connection, view.caseEntity().rootId());
             events.add(events.newTransition("document-signed")
                     .with("document", details.name())
+                    .with("hash", Sha256.base64Url(text))
                     .with("signer", signer)
                     .with("signature", Sha256.base64Url(signature.signature())));
         });

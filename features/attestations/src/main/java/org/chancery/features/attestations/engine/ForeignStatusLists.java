@@ -36,6 +36,9 @@ final class ForeignStatusLists {
     /** A copy whose statuses have not changed is replaced only when it is this old. */
     private static final Duration MAX_COPY_AGE = Duration.ofHours(12);
 
+    /** A list that has not answered for this long is no longer asked for. */
+    private static final Duration MAX_IDLE_TIME = Duration.ofDays(90);
+
     private static final int MAX_COPIES = 500;
 
     private final AttestationContext context;
@@ -102,6 +105,13 @@ final class ForeignStatusLists {
     void refresh() {
         if (!context.now().isBefore(nextRefresh)) {
             nextRefresh = context.now().plus(REFRESH_INTERVAL);
+            query("").stream()
+                    .filter(copy -> Jwt.parse(copy.token(), StatusList.TYPE)
+                            .issuedAt()
+                            .plus(MAX_IDLE_TIME)
+                            .isBefore(context.now()))
+                    .forEach(copy -> context.run(connection ->
+                            Jdbc.update(connection, "delete from CH_STATUS_COPY where URI_ = ?", copy.uri())));
             List<Copy> copies = query("");
             Runnable fetchAll = () -> copies.forEach(copy ->
                     context.registers().findRegistered(copy.issuer()).ifPresent(issuer -> fetch(issuer, copy.uri())));
@@ -111,6 +121,10 @@ final class ForeignStatusLists {
                 DaemonThreads.named("status-lists").start(fetchAll);
             }
         }
+        saveFetched();
+    }
+
+    synchronized void saveFetched() {
         for (String uri : List.copyOf(unsaved)) {
             unsaved.remove(uri); // after a failure, the next fetch adds it again
             Optional.ofNullable(fetched.getIfPresent(uri)).ifPresent(this::save);

@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntFunction;
 import org.chancery.features.attestations.engine.CredentialRepository.Row;
 import org.chancery.features.attestations.token.StatusList;
@@ -25,9 +23,6 @@ final class OwnStatusLists {
     /** The statuses other than valid, by list and index. */
     private final Map<Integer, Map<Integer, Integer>> lists = new HashMap<>();
 
-    /** Held while the lists are updated, which reads the database. */
-    private final Lock lock = new ReentrantLock();
-
     private LocalDate day = LocalDate.MIN;
     private Map<String, String> position = Map.of();
 
@@ -39,23 +34,30 @@ final class OwnStatusLists {
         return context.run(connection -> new CredentialRepository(connection).countLists());
     }
 
-    /** Includes every change that was visible on this node when it was called. */
-    Optional<StatusList> find(int number) {
+    /** Returns a list with only this credential's status. It uses no shared state, so a transaction may call it. */
+    Optional<StatusList> findOne(int list, int index) {
+        Instant asOf = context.now();
+        return context.run(connection -> new CredentialRepository(connection)
+                .find(list, index)
+                .map(row -> {
+                    Map<Integer, Integer> statuses = new HashMap<>();
+                    update(List.of(row), any -> statuses);
+                    return StatusList.of(statuses, asOf);
+                }));
+    }
+
+    /** Includes every change that was visible on this node when it was called. Never within a transaction, which may roll back. */
+    synchronized Optional<StatusList> find(int number) {
         Instant asOf = context.now();
         return context.run(connection -> {
             CredentialRepository credentials = new CredentialRepository(connection);
-            lock.lock(); // only with a connection, or its holder could wait for those of the threads that wait for it
-            try {
-                follow(credentials);
-                if (!lists.containsKey(number) && number >= 0 && number < credentials.countLists()) {
-                    Map<Integer, Integer> statuses = new HashMap<>();
-                    update(credentials.findByList(number), list -> statuses);
-                    lists.put(number, statuses);
-                }
-                return Optional.ofNullable(lists.get(number)).map(statuses -> StatusList.of(statuses, asOf));
-            } finally {
-                lock.unlock();
+            follow(credentials);
+            if (!lists.containsKey(number) && number >= 0 && number < credentials.countLists()) {
+                Map<Integer, Integer> statuses = new HashMap<>();
+                update(credentials.findByList(number), list -> statuses);
+                lists.put(number, statuses);
             }
+            return Optional.ofNullable(lists.get(number)).map(statuses -> StatusList.of(statuses, asOf));
         });
     }
 

@@ -23,7 +23,7 @@ record PresentationRepository(Connection connection, SubjectKeyStore keys) {
     record Row(String id, Presentation content) {}
 
     void insert(String id, String person, String vct, Instant now, Presentation content) {
-        Refusal.REPLAYED.unless(!Jdbc.exists(connection, "select 1 from CH_PRESENTATION where ID_ = ?", id));
+        Refusal.REPLAYED.unless(!exists(id));
         if (Jdbc.number(connection, "select count(*) from CH_PRESENTATION where PERSON_ = ? and CASE_ = ''", person)
                 >= MAX_UNUSED) {
             throw new EngineException.NotPermitted("presentation.too-many", Map.of());
@@ -36,6 +36,10 @@ record PresentationRepository(Connection connection, SubjectKeyStore keys) {
                 vct,
                 now,
                 new EncryptedColumn(keys).write(id, List.of(person), content));
+    }
+
+    boolean exists(String id) {
+        return Jdbc.exists(connection, "select 1 from CH_PRESENTATION where ID_ = ?", id);
     }
 
     Optional<Row> findUnused(String person, String vct, Instant now) {

@@ -13,22 +13,41 @@ import org.chancery.features.attestations.pki.CadesSignature;
 import org.chancery.ledger.Sha256;
 
 /** Seals the documents of waiting steps on the leader. While the time stamp authority is down, they keep waiting. */
-record SealWorker(AttestationContext context) implements Runnable {
+final class SealWorker implements Runnable {
 
     /** Leaves time for the leader's other tasks. */
     private static final Duration MAX_RUN_TIME = Duration.ofSeconds(3);
 
+    /** After waiting in vain for the authority, it rests this many times as long. */
+    private static final int REST_FACTOR = 6;
+
+    private final AttestationContext context;
+    private volatile long restUntil = System.nanoTime();
+
+    SealWorker(AttestationContext context) {
+        this.context = context;
+    }
+
     @Override
     public void run() {
-        long deadline = System.nanoTime() + MAX_RUN_TIME.toNanos();
+        long began = System.nanoTime();
+        if (began - restUntil < 0) {
+            return;
+        }
+        long deadline = began + MAX_RUN_TIME.toNanos();
         for (WaitingStep step :
                 context.run(connection -> WaitingStep.findAll(connection, SealDocumentTask.TEMPLATE.name()))) {
             try {
                 if (!step.blocked() && System.nanoTime() - deadline < 0) {
                     seal(step);
                 }
-            } catch (EngineException.NotPermitted | EngineException.InvalidInput | EngineException.Failed e) {
+            } catch (EngineException.NotPermitted
+                    | EngineException.InvalidInput
+                    | EngineException.NotFound
+                    | EngineException.AlreadyDone
+                    | EngineException.Failed e) {
                 if (e.code().equals("seal.no-time-stamp")) {
+                    restUntil = began + (1 + REST_FACTOR) * (System.nanoTime() - began);
                     return;
                 }
                 context.run(connection -> {
@@ -80,6 +99,7 @@ record SealWorker(AttestationContext context) implements Runnable {
         events.add(events.newTransition("document-sealed")
                 .with("step", order.element())
                 .with("document", details.name())
+                .with("hash", Sha256.base64Url(documents.readText(order.number())))
                 .with("seal", order.seal())
                 .with("signature", Sha256.base64Url(signature.value())));
         new PendingStepRepository(connection).delete(step.executionId());

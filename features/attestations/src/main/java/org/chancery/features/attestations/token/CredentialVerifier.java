@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.ledger.Sha256;
@@ -27,9 +26,13 @@ import org.chancery.ledger.Sha256;
  * @param issuers finds a trusted issuer by its URL
  * @param statuses returns the issuer's list at an address, which is below the issuer's own
  */
-public record CredentialVerifier(
-        Function<String, Optional<TrustedIssuer>> issuers,
-        BiFunction<TrustedIssuer, String, Optional<StatusList>> statuses) {
+public record CredentialVerifier(Function<String, Optional<TrustedIssuer>> issuers, StatusSource statuses) {
+
+    /** Finds an issuer's list. Only the status at the index is read. */
+    @FunctionalInterface
+    public interface StatusSource {
+        Optional<StatusList> find(TrustedIssuer issuer, String uri, int index);
+    }
 
     public static final int MAX_LENGTH = 32_000;
 
@@ -98,7 +101,8 @@ public record CredentialVerifier(
                 && uri.matches("[\\w:/.~-]{1,250}")
                 && !uri.contains("..")
                 && reference.path("idx").isInt());
-        StatusList list = statuses.apply(issuer, uri).orElseThrow(Refusal.STATUS_UNKNOWN::exception);
+        StatusList list =
+                statuses.find(issuer, uri, reference.get("idx").asInt()).orElseThrow(Refusal.STATUS_UNKNOWN::exception);
         list.findProblem(reference.get("idx").asInt()).ifPresent(problem -> {
             throw problem.exception();
         });

@@ -14,7 +14,7 @@ import org.chancery.features.attestations.pki.Seal;
  * @param peer the name in the trust register
  * @param commitment 32 bytes in base64url
  */
-public record Endorsement(String peer, String purpose, String commitment) {
+public record Endorsement(String peer, String purpose, String commitment, Instant issuedAt) {
 
     public static final String COMMITMENT = "[\\w-]{43}";
 
@@ -55,11 +55,18 @@ public record Endorsement(String peer, String purpose, String commitment) {
         Refusal.MALFORMED.unless(jwt.text("commitment").matches(COMMITMENT)
                 && jwt.claims().size() == CLAIMS.size()
                 && CLAIMS.stream().allMatch(jwt.claims()::has)
-                && jwt.header().propertyStream().map(Map.Entry::getKey).allMatch(HEADERS::contains));
+                && jwt.header().propertyStream().map(Map.Entry::getKey).allMatch(HEADERS::contains)
+                && (!jwt.header().has("kid")
+                        || issuer.keys().findValues("kid").contains(jwt.header().get("kid"))));
         jwt.requireCurrent(now);
         // Both days count, so that a peer whose right has ended cannot backdate an endorsement.
         Refusal.UNAUTHORISED_ISSUER.unless(
                 issuer.mayEndorse(jwt.text("purpose"), jwt.issuedAt()) && issuer.mayEndorse(jwt.text("purpose"), now));
-        return new Endorsement(issuer.name(), jwt.text("purpose"), jwt.text("commitment"));
+        return new Endorsement(issuer.name(), jwt.text("purpose"), jwt.text("commitment"), jwt.issuedAt());
+    }
+
+    /** Returns whether it was signed for a request of this time. The ledger publishes endorsements, so anyone has the older ones. */
+    public boolean isFreshFor(Instant requested) {
+        return !issuedAt.isBefore(requested.minus(Jwt.CLOCK_SKEW));
     }
 }

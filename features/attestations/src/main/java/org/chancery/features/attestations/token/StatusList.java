@@ -37,7 +37,7 @@ public record StatusList(int bits, byte[] statuses, Instant asOf) {
     /** The longest token that is accepted. */
     public static final int MAX_LENGTH = 200_000;
 
-    /** How long a copy of one of our lists may be used while we cannot be reached. */
+    /** How long a copy of a list may be used at most, while its issuer cannot be reached. */
     private static final Duration LIFETIME = Duration.ofDays(7);
 
     private static final int OWN_BITS = 2;
@@ -86,6 +86,7 @@ public record StatusList(int bits, byte[] statuses, Instant asOf) {
             Jwt jwt = Jwt.parse(token, TYPE);
             issuer.requireSigned(jwt);
             jwt.requireCurrent(now);
+            Refusal.EXPIRED.unless(now.isBefore(jwt.issuedAt().plus(LIFETIME)) && issuer.covers(jwt.issuedAt()));
             JsonNode list = jwt.claims().path("status_list");
             int bits = list.path("bits").asInt();
             try (InputStream in = new InflaterInputStream(

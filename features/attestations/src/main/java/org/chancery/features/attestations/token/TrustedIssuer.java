@@ -87,7 +87,7 @@ public record TrustedIssuer(
         return covers(at) && mayEndorse.contains(purpose);
     }
 
-    private boolean covers(Instant at) {
+    boolean covers(Instant at) {
         LocalDate day = LocalDate.ofInstant(at, ZoneOffset.UTC);
         return !day.isBefore(from) && !day.isAfter(until);
     }

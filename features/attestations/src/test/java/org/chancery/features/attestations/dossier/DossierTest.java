@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.AttestationNodeFixture;
@@ -139,6 +140,14 @@ class DossierTest {
     }
 
     @Test
+    void officeCannotPassOffASignatureAsAnotherPartys() throws IOException {
+        Stream.of(".json", ".tst")
+                .forEach(suffix -> files.put(TEXT + ".buyer" + suffix, files.remove(TEXT + ".applicant" + suffix)));
+
+        assertThat(verifySealedBy(office.seals())).contains(new Finding(TEXT + ".buyer.json", Problem.NOT_IN_LEDGER));
+    }
+
+    @Test
     void officeCannotSealAnInventedReceiptOrSignature() throws IOException {
         String receipt = files.keySet().stream()
                 .filter(path -> path.startsWith(Dossier.RECEIPTS))
@@ -164,7 +173,7 @@ class DossierTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2020-01-01T00:00:00Z, 1", "2070-01-01T00:00:00Z, 0"})
+    @CsvSource({"2020-01-01T00:00:00Z, 2", "2070-01-01T00:00:00Z, 0"})
     void signatureCountsOnlyIfItsTimeStampIsBeforeTheCompromise(String blockedFrom, int findings) throws IOException {
         String path = TEXT + ".applicant.json";
         files.put(
@@ -174,6 +183,7 @@ class DossierTest {
                         .getBytes(UTF_8));
 
         assertThat(verifySealedBy(office.seals()))
-                .isEqualTo(Collections.nCopies(findings, new Finding(path, Problem.KEY_BLOCKED)));
+                .extracting(Finding::problem)
+                .isEqualTo(Collections.nCopies(findings, Problem.KEY_BLOCKED));
     }
 }

@@ -83,7 +83,7 @@ class ForgeryTest {
     }
 
     private static Map<String, Object> verify(String presentation) {
-        return new CredentialVerifier(ISSUERS, (issuer, uri) -> Optional.of(STATUSES))
+        return new CredentialVerifier(ISSUERS, (issuer, uri, index) -> Optional.of(STATUSES))
                 .verify(presentation, VCT, "verifier", "nonce", NOW)
                 .claims();
     }
