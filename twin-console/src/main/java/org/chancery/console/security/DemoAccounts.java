@@ -71,6 +71,7 @@ public final class DemoAccounts {
             new DemoUser("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),
             clerk("doctor", "林清", "Lin Qing", "hospital"),
             clerk("data", "舒畅", "Shu Chang", "data"),
+            clerk("data2", "安然", "An Ran", "data"),
             clerk("civil", "温婉", "Wen Wan", "civil"),
             clerk("approval", "孔捷", "Kong Jie", "approval"),
             new DemoUser("officer", "沈宁", "Shen Ning", "office", Role.DATA_OFFICER, Set.of()),
