@@ -1,6 +1,8 @@
 package org.chancery.perf.credentials;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -10,8 +12,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
@@ -44,18 +48,21 @@ public final class RekeyingBench {
     private static final String STARTED = "re-keying";
     private static final String HALF = "half is written";
     private static final String DONE = "every key is written once";
+    /** What fits one request to the API. */
+    private static final int ROWS_PER_PART = 10_000;
+
     private static final Duration TARGET = Duration.ofMinutes(15);
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private final Engine engine;
-    private final Path directory;
+
     private final int keys;
     private final RegisterLoadService loads;
     private final Actor proposer = ScenarioActors.named("data");
 
-    private RekeyingBench(Engine engine, Path directory, int keys) {
+    private RekeyingBench(Engine engine, int keys) {
         this.engine = engine;
-        this.directory = directory;
+
         this.keys = keys;
         loads = engine.service(RegisterLoadService.class);
     }
@@ -109,13 +116,13 @@ public final class RekeyingBench {
                   <process id="keys" isExecutable="true"><startEvent id="start"/><endEvent id="end"/>
                     <sequenceFlow id="flow" sourceRef="start" targetRef="end"/></process>
                 </definitions>""");
-        boolean resumed = Files.exists(directory.resolve(FILE));
+        boolean resumed = Files.exists(directory.resolve("engine"));
         boolean conformant;
         try (WitnessedBenchNode node = WitnessedBenchNode.start(
                 directory,
                 List.of(new ServiceBundle(KEYS, ModelFiles.of(files).resources(), Map.of())),
                 StandardFieldChecks.all(Clock.systemUTC(), LegalClock.china()))) {
-            RekeyingBench bench = new RekeyingBench(node.engine(), directory, Integer.parseInt(arguments[1]));
+            RekeyingBench bench = new RekeyingBench(node.engine(), Integer.parseInt(arguments[1]));
             if (!resumed) {
                 bench.begin();
             }
@@ -162,16 +169,20 @@ public final class RekeyingBench {
     }
 
     private String load(String name, String header, IntFunction<String> row) throws IOException {
-        Iterable<String> lines =
-                () -> Stream.concat(Stream.of(header), IntStream.range(0, keys).mapToObj(row))
-                        .iterator();
-        Path file = Files.write(directory.resolve(name), lines);
-        String load = new CsvLoader(engine, proposer, KEYS, false, rows -> {})
-                .propose(name, () -> Files.newInputStream(file))
-                .load()
-                .orElseThrow();
-        loads.approve(ScenarioActors.named("data#2"), load);
-        return load;
+        CsvLoader loader = new CsvLoader(engine, proposer, KEYS, false, rows -> {});
+        Optional<String> load = Optional.empty();
+        for (int from = 0; from < keys; from += ROWS_PER_PART) {
+            byte[] part = IntStream.range(from, Math.min(keys, from + ROWS_PER_PART))
+                    .mapToObj(row)
+                    .collect(Collectors.joining("\n", header + "\n", ""))
+                    .getBytes(StandardCharsets.UTF_8);
+            load = Optional.of(
+                    loader.addPart(load, name, () -> new ByteArrayInputStream(part), from + ROWS_PER_PART >= keys)
+                            .load()
+                            .orElseThrow());
+        }
+        loads.approve(ScenarioActors.named("data#2"), load.orElseThrow());
+        return load.get();
     }
 
     private Load await(String load, Predicate<Load> condition) throws IOException, InterruptedException {

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.audit.conformance.ConformanceChecker;
@@ -149,6 +150,24 @@ class PersonalRegisterTest {
 
         assertThat(isBarred(filed)).isEqualTo(expected);
         assertThat(filed.field("isBarred")).isEmpty();
+    }
+
+    @Test
+    void partsOfAFileMakeOneLoad() throws IOException {
+        CsvLoader loader = new CsvLoader(node.engine, REGISTRAR, BARRED, false, rows -> {});
+        Function<String, CsvLoader.Source> part =
+                row -> () -> new ByteArrayInputStream(("citizenId,until\n" + row).getBytes(UTF_8));
+
+        Optional<String> load = loader.addPart(Optional.empty(), "parts.csv", part.apply("PART-1,2040-01-01"), false)
+                .load();
+        assertThat(loader.addPart(load, "", part.apply("PART-2,never"), true).load())
+                .isEmpty();
+        loader.addPart(load, "", part.apply("PART-2,2040-01-01"), true);
+
+        assertThatThrownBy(() -> loader.addPart(load, "", part.apply("PART-3,2040-01-01"), true))
+                .isInstanceOf(EngineException.NotFound.class);
+        node.loads().approve(COLLEAGUE, load.orElseThrow());
+        assertThat(node.awaitDone(load.orElseThrow()).written().created()).isEqualTo(2);
     }
 
     @Test

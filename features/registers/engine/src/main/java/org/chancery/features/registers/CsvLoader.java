@@ -23,6 +23,7 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineServices;
 import org.chancery.engine.form.FormField;
 import org.chancery.features.registers.RegisterLoadService.Problem;
@@ -57,17 +58,37 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
 
     /** Checks the file and, unless it has problems, proposes it for approval. */
     public Outcome propose(String fileName, Source file) throws IOException {
+        return addPart(Optional.empty(), fileName, file, true);
+    }
+
+    /**
+     * Like {@link #propose}, for a part of a file that is too large for one request. Each part names the fields. A part with
+     * problems is not added, and the earlier ones stay. Keys are not compared between parts.
+     *
+     * @param earlier the load that the first part has created
+     */
+    public Outcome addPart(Optional<String> earlier, String fileName, Source file, boolean last) throws IOException {
+        if (earlier.map(id -> loads().get(actor, id))
+                .filter(load -> load.state() != RegisterLoadService.State.STAGING
+                        || !load.register().equals(register)
+                        || !load.proposer().equals(actor.personId()))
+                .isPresent()) {
+            throw new EngineException.NotFound(
+                    "load", earlier.get()); // checked first, because a failure below cancels the load
+        }
         Report report = check(file);
         if (report.invalid() > 0) {
             return new Outcome(report, Optional.empty());
         }
-        String load = loads().create(actor, register, fileName, update);
+        String load = earlier.orElseGet(() -> loads().create(actor, register, fileName, update));
         try {
             read(file, rows -> {
                 loads().stage(actor, load, rows);
                 return Report.EMPTY;
             });
-            loads().propose(actor, load);
+            if (last) {
+                loads().propose(actor, load);
+            }
         } catch (IOException | RuntimeException failure) {
             try {
                 loads().cancel(actor, load);

@@ -62,18 +62,23 @@ class RegisterLoadController {
 
     @Operation(
             summary = "Proposes a CSV file for a colleague's approval",
-            description = "If the file has problems, nothing is saved, and the same report has status 422.",
+            description =
+                    "If the file has problems, nothing is saved, and the same report has status 422. Send a large file in parts:"
+                            + " all but the last with more=true, and all but the first with its load.",
             requestBody = @RequestBody(content = @Content(mediaType = "text/csv", schema = @Schema(type = "string"))))
     @PostMapping
     ResponseEntity<Outcome> proposeLoad(
             @PathVariable String register,
             @RequestParam(defaultValue = "") String fileName,
             @RequestParam(defaultValue = "false") boolean update,
+            @RequestParam(defaultValue = "") String load,
+            @RequestParam(defaultValue = "false") boolean more,
             InputStream body,
             Locale locale)
             throws IOException {
         Register kept = requireCustodian(register);
-        CsvLoader.Outcome outcome = loader(register, update).propose(fileName, read(body));
+        CsvLoader.Outcome outcome = loader(register, update)
+                .addPart(Optional.of(load).filter(id -> !id.isEmpty()), fileName, read(body), !more);
         return ResponseEntity.status(outcome.load().isPresent() ? HttpStatus.OK : HttpStatus.UNPROCESSABLE_CONTENT)
                 .body(toOutcome(kept, outcome, locale));
     }
