@@ -60,12 +60,12 @@ public final class ShippedPacks {
     }
 
     /**
-     * Prepares the packs whose manifest names this module first, for deployment at startup.
+     * Prepares the {@linkplain #available available} packs whose manifest names this module first, for deployment at startup.
      *
      * @param clock computes deadlines in the office's time zone
      */
     public static List<ServiceBundle> bundlesFor(String module, LegalClock clock) {
-        return PACKS.values().stream()
+        return available().stream()
                 .filter(pack -> manifest(pack).modules().indexOf(module) == 0)
                 .map(pack -> bundle(pack, clock))
                 .toList();
