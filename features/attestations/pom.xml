@@ -45,12 +45,6 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.chancery</groupId>
-      <artifactId>exchange</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
     <!-- The European Commission's validator, as the independent checker of dossiers. -->
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>

@@ -2,9 +2,11 @@ package org.chancery.features.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -33,6 +35,8 @@ import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.engine.scenario.ScenarioPlayer;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.features.accounts.bank.SimulatedBank;
+import org.chancery.features.attestations.OfficeService;
+import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
@@ -110,6 +114,12 @@ class AccountPacksTest {
                 .doesNotContain(SELLER_ID, SELLER_ACCOUNT, BUYER_ID, BUYER_ACCOUNT);
         assertThat(publicRecords()).doesNotContain(SELLER_ID, SELLER_ACCOUNT, BUYER_ID, BUYER_ACCOUNT, "刘示例");
 
+        SignatureService signatures = NODE.service(SignatureService.class);
+        assertThat(signatures.get(buyer, sale, 1).text())
+                .contains("马示例", "刘示例", "650102001001GB00002W00000000", "1280000")
+                .doesNotContain(SELLER_ID, SELLER_ACCOUNT, BUYER_ID);
+        assertThat(signatures.list(coOwner, sale)).isEmpty();
+
         IssuedDocumentService documents = NODE.service(IssuedDocumentService.class);
         String code = documents.list(buyer, sale).getFirst().code();
         assertThat(documents.get(buyer, code).fields().toString()).contains("刘示例");
@@ -131,15 +141,17 @@ class AccountPacksTest {
         Map<String, String> scenarios =
                 new HashMap<>(ShippedPacks.files("property-transfer").filterBySuffix(ModelFiles.SCENARIO));
         String sale = scenarios.get("co-owned-home.scenario").replace("GB00002", "GB00077");
-        scenarios.put("unpaid.scenario", sale.substring(0, sale.indexOf(BUYER_ID) + BUYER_ID.length()));
+        scenarios.put("unpaid.scenario", sale.substring(0, sale.indexOf("the payment for")));
         new ScenarioPlayer(NODE, NODE.processEngine(), NODE.ledger(), CLOCK)
                 .play("property-transfer", scenarios, "unpaid.scenario", 2, AccountPacksTest::otherPerson);
         Actor buyer = otherPerson("party:buyer");
         String number = NODE.cases().list(buyer, "", 0, 1).getFirst().number();
 
-        assertThat(NODE.tasks().inbox(buyer, number))
-                .extracting(UserTaskService.Task::element)
-                .containsExactly("withdrawAsBuyer");
+        // The office seals the contract in the background.
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(NODE.tasks().inbox(buyer, number))
+                        .extracting(UserTaskService.Task::element)
+                        .containsExactly("withdrawAsBuyer"));
         assertThat(NODE.service(SlaService.class)
                         .waitState(buyer, number)
                         .orElseThrow()
@@ -188,6 +200,7 @@ class AccountPacksTest {
         EngineConfig config =
                 new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, services, CHECKS, false);
         EngineNode engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        engine.service(OfficeService.class).configure(OfficeService.Settings.builtIn("https://office.example"));
         SimulatedBank bank = new SimulatedBank(CLOCK, order -> true, Optional.empty());
         engine.register(SimulatedBankService.class, shard -> () -> bank);
         return engine;

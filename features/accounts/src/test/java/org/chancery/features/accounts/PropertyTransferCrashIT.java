@@ -36,6 +36,7 @@ import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.engine.scenario.ScenarioPlayer;
 import org.chancery.features.accounts.bank.OrderVerifier;
 import org.chancery.features.accounts.bank.SimulatedBank;
+import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -119,6 +120,7 @@ class PropertyTransferCrashIT {
                                     && new String(record.publicPart(), StandardCharsets.UTF_8)
                                             .contains("payment-ordered"),
                             step));
+            engine.service(OfficeService.class).configure(OfficeService.Settings.builtIn("https://office.example"));
             Awaitility.await()
                     .atMost(RETRY.timeout())
                     .until(() -> engine.availability() == EngineAvailability.OPEN

@@ -120,8 +120,7 @@ final class AccountSentences {
                         .filter(payment -> payment.kind() == PaymentService.Kind.REQUEST
                                 && payment.element().equals(line.argument(0)))
                         .max(Comparator.comparing(payment -> payment.state() == PaymentService.State.REQUESTED))
-                        .orElseThrow(
-                                () -> new ScenarioStepException("payment.not-requested", "step", line.argument(0)));
+                        .orElseThrow(() -> driver.notOpen(line.argument(0)));
         bank(driver)
                 .receive(
                         request.office().number(),
