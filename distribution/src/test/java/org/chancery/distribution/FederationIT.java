@@ -75,7 +75,12 @@ class FederationIT {
                 .start();
         try {
             await().untilAsserted(() -> assertThat(Files.readString(output))
-                    .contains("2 deployments are ready", "the peer city-hall", "the peer civil-affairs"));
+                    .contains(
+                            "2 deployments are ready",
+                            "the issuer city-hall",
+                            "the issuer civil-affairs",
+                            "the peer city-hall",
+                            "the peer civil-affairs"));
             assertThat(Files.readString(directory.resolve("city-hall/log.vkey")))
                     .isNotEqualTo(Files.readString(directory.resolve("civil-affairs/log.vkey")));
 
