@@ -11,8 +11,8 @@ import { SignJWT, base64url, compactVerify, exportJWK, generateKeyPair } from 'j
 
 setGlobalConfig({ allowInsecureUrls: true });
 
-// The application under test runs on another date.
-const offset = Number(process.argv[2]) - Date.now();
+// The application under test runs on another date, this many milliseconds away.
+const offset = Number(process.argv[2]);
 const now = () => Math.floor((Date.now() + offset) / 1000);
 
 const [holder, issuer] = [await generateKeyPair('ES256'), await generateKeyPair('ES256')];
@@ -79,7 +79,10 @@ const commands = {
   async present(link) {
     const client = new Openid4vpClient({ callbacks });
     const parsed = client.parseOpenid4vpAuthorizationRequest({ authorizationRequest: link });
-    const { authorizationRequestPayload } = await client.resolveOpenId4vpAuthorizationRequest({ authorizationRequestPayload: parsed.params });
+    const { authorizationRequestPayload } = await client.resolveOpenId4vpAuthorizationRequest({
+      authorizationRequestPayload: parsed.params,
+      responseMode: { type: 'direct_post' },
+    });
     const [query] = authorizationRequestPayload.dcql_query.credentials;
     const { client_id: audience, nonce } = authorizationRequestPayload;
     const { authorizationResponsePayload } = await client.createOpenid4vpAuthorizationResponse({

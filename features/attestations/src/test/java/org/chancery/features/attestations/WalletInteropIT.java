@@ -59,7 +59,7 @@ class WalletInteropIT {
 
     @AutoClose
     private final NodeJsProcess library = new NodeJsProcess(
-            "wallet.mjs", Long.toString(console.bean(Clock.class).millis()));
+            "wallet.mjs", Long.toString(console.bean(Clock.class).millis() - System.currentTimeMillis()));
 
     WalletInteropIT() throws IOException, InterruptedException {}
 
