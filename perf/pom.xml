@@ -136,6 +136,17 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>attestations</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- It reads the shipped packs. -->
       <groupId>org.chancery</groupId>
       <artifactId>twin-console</artifactId>

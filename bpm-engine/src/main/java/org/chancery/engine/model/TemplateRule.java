@@ -31,10 +31,14 @@ final class TemplateRule implements ModelRule.ElementRule {
                         .flatMap(form -> form.field(name).stream())
                         .anyMatch(field -> !field.readOnly()))
                 .map(name -> ModelRule.finding(file, element, "model.template.field", Map.of("name", name)));
-        return Stream.concat(
-                findInvalidProperty(element).stream()
-                        .map(property -> ModelRule.finding(file, element, "model.template." + property, Map.of())),
-                entered);
+        Stream<Finding> unknownParties = tryParse(element).stream()
+                .flatMap(task -> task.parties().stream().sorted())
+                .filter(party -> PartyRule.elements(files.processes())
+                        .noneMatch(task -> PartyRule.of(task).equals(Optional.of(party))))
+                .map(party -> ModelRule.finding(file, element, "model.template.party", Map.of("party", party)));
+        Stream<Finding> invalid = findInvalidProperty(element).stream()
+                .map(property -> ModelRule.finding(file, element, "model.template." + property, Map.of()));
+        return Stream.of(invalid, entered, unknownParties).flatMap(findings -> findings);
     }
 
     private static Optional<String> findInvalidProperty(Element element) {

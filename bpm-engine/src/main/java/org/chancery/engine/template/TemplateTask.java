@@ -36,6 +36,11 @@ public interface TemplateTask extends ServiceTaskHandler {
         return Set.of();
     }
 
+    /** Returns the parties that the task expects something from. The pack must have a user task for each. */
+    default Set<String> parties() {
+        return Set.of();
+    }
+
     /** Returns whether the task can end with a BPMN error, in which case it sets nothing. */
     default boolean throwsErrors() {
         return false;

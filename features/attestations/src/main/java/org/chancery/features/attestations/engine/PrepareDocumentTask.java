@@ -135,6 +135,13 @@ record PrepareDocumentTask(
     }
 
     @Override
+    public Set<String> parties() {
+        return signers.stream()
+                .filter(signer -> !signer.equals(SignatureService.APPLICANT))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
     public boolean throwsErrors() {
         return attachedBy.isPresent();
     }

@@ -150,6 +150,11 @@ record VerifyCredentialTask(
     }
 
     @Override
+    public Set<String> parties() {
+        return presenter.equals(USER) || presenter.equals(SignatureService.APPLICANT) ? Set.of() : Set.of(presenter);
+    }
+
+    @Override
     public boolean throwsErrors() {
         return true;
     }
