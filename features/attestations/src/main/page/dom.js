@@ -21,15 +21,21 @@ export function createWords({ texts, types, language }) {
     if (content && typeof content === 'object') return Object.entries(content).map(([key, cell]) => value(vct, key, cell)).join(' ');
     return find(vct, `option.${name}.${content}`) ?? String(content ?? '');
   }
+  /** Returns the claims as entries in the document's order. A credential has them in any order. */
+  function sort(vct, claims) {
+    const order = (find(vct, 'order') ?? '').split(',');
+    return Object.entries(claims).sort(([one], [other]) => order.indexOf(one) - order.indexOf(other));
+  }
   return {
     t,
+    sort,
     label,
     value,
     title: (vct) => find(vct, 'title') ?? vct,
     predicate: (vct, name) => (name === 'valid' ? t('wallet.predicate.valid') : (find(vct, `predicate.${name}`) ?? name)),
     time: (seconds) => new Date(seconds * 1000).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
     facts: (vct, claims) =>
-      h('dl', { className: 'claims' }, Object.entries(claims).flatMap(([name, content]) => [
+      h('dl', { className: 'claims' }, sort(vct, claims).flatMap(([name, content]) => [
         h('dt', {}, label(vct, name)),
         h('dd', { translate: false }, value(vct, name, content)),
       ])),

@@ -87,7 +87,7 @@ class Wallet extends HTMLElement {
       );
     }
     actions.append(remove);
-    return h('section', { className: 'wallet-card' }, heading, h('p', { className: 'muted' }, [item.subject, item.validity].filter(Boolean).join(' · ')), actions, area);
+    return h('section', { className: 'wallet-card' }, heading, h('p', { className: 'muted' }, [item.subject, item.issued, item.validity].filter(Boolean).join(' · ')), actions, area);
   }
 
   /** Shows what the action returns, and moves the focus there. */
@@ -137,8 +137,8 @@ class Wallet extends HTMLElement {
   }
 
   createChooser({ code, vct }, stored, claims) {
-    const { label, value } = this.words;
-    const choices = Object.entries(claims).map(([name, content]) => [name, `${label(vct, name)}: ${value(vct, name, content)}`]);
+    const { label, value, sort } = this.words;
+    const choices = sort(vct, claims).map(([name, content]) => [name, `${label(vct, name)}: ${value(vct, name, content)}`]);
     return this.createForm(code, 'wallet.show.choose', 'checkbox', choices, (names, challenge) => present(stored, names, CHECKER, challenge));
   }
 

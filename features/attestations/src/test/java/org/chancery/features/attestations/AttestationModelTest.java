@@ -20,10 +20,10 @@ class AttestationModelTest {
             new OfflineWorkbench(Clock.systemUTC(), List.of(), Map.of(), List.of());
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            "signers" value="applicant"  | "signers" value="applicant, buyer" | model.template.party
-            "signedBy" value="applicant" | "signedBy" value="buyer"           | attestation.unknown-signer
-            name="credentialType"        | name="presentedBy" value="buyer"/><camunda:property name="credentialType" | model.template.party
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            name='signers' value='applicant'  | name='signers' value='applicant, buyer' | model.template.party
+            name='signedBy' value='applicant' | name='signedBy' value='buyer'           | attestation.unknown-signer
+            name='credentialType'             | name='presentedBy' value='buyer'/><camunda:property name='credentialType' | model.template.party
             """)
     void stepCannotWaitForSomebodyWhoNeverJoinsTheCase(String right, String wrong, String code) {
         ModelFiles pack = DogPack.files();

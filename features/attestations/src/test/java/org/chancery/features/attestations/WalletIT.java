@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.chancery.console.ConsoleFixture;
+import org.chancery.console.RouteCheck;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.api.LogKeyFile;
@@ -266,9 +267,20 @@ class WalletIT {
         page.getByText("Agree and share").click();
 
         assertThat(page.locator(".notice")).containsText("We have accepted your credential");
-        page.navigate("apply/park");
+        page.navigate("apply/form/park");
         assertThat(page.getByLabel("breed")).hasValue("Beagle");
         assertThat(page.getByLabel("Licence")).hasValue("self");
+    }
+
+    @Test
+    void everyRouteIsAccessibleInBothLanguages() throws Exception {
+        DogPack.issueLicence(engine, founder, chip);
+        List<RouteCheck> pages = List.of(
+                new RouteCheck("founder", "wallet", "", ".wallet-card"),
+                new RouteCheck("founder", "present", "?type=dog-licence&claims=breed", "chancery-qr svg"));
+
+        RouteCheck.assertCoverPackage(getClass().getPackageName() + ".console", pages);
+        RouteCheck.assertNoViolations(console, pages);
     }
 
     @Test

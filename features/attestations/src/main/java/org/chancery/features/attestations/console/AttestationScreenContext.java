@@ -89,6 +89,7 @@ record AttestationScreenContext(
                                     .noneMatch(field ->
                                             key.equals("field." + field) || key.startsWith("option." + field + ".")));
             words.put("title", documentTitle(declared.definitionId(), type.name(), locale));
+            words.put("order", String.join(",", type.fields()));
             types.put(Credential.toVct(type.name()), words);
         }
         return Map.of("texts", texts, "types", types, "language", locale.toLanguageTag());

@@ -104,7 +104,9 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
                 .setAttribute("data-text", uri)
                 .setAttribute("role", "img")
                 .setAttribute("aria-label", t("present.code"));
-        Anchor app = new Anchor(uri, t("present.app.open"));
+        Anchor app = new Anchor();
+        app.setText(t("present.app.open"));
+        app.setUnsafeHref(uri); // Vaadin allows only the web's schemes
         app.setRouterIgnore(true);
         content.add(
                 Widgets.lead(t("present.lead")),

@@ -61,6 +61,8 @@ public class WalletView extends AbstractConsoleView implements BeforeEnterObserv
                                 Credential.toVct(own.document().type()),
                                 "subject",
                                 own.caseTitle(),
+                                "issued",
+                                t("wallet.issued", own.document().issuedOn().toString()),
                                 "valid",
                                 own.document().validity() == IssuedDocumentService.Validity.VALID,
                                 "validity",
