@@ -92,7 +92,7 @@ public final class CredentialsBench {
         }
     }
 
-    private List<String> measure(int count) {
+    private List<String> measure(int count) throws IOException, InterruptedException {
         List<String> missed = new ArrayList<>();
         List<String> codes = runAll(
                 "documents granted",

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.chancery.console.portal.PortalModule;
 import org.chancery.console.portal.PortalRenderer;
 import org.chancery.console.security.ContentSecurityPolicyFilter;
-import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.TrustedIssuer;
@@ -29,6 +28,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Serves the checker: one file with its script, the trust register and the status lists, so that it works offline. */
 @RestController
@@ -113,7 +113,7 @@ class CheckerController implements PortalModule {
                         POLICY,
                         context.messages().getTranslation("checker.title", locale),
                         STYLE,
-                        JsonCodec.write(data).replace("<", "\\u003c"),
+                        JsonMapper.shared().writeValueAsString(data).replace("<", "\\u003c"),
                         SCRIPT);
     }
 

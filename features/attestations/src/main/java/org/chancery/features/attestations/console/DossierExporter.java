@@ -14,7 +14,6 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Document;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.dossier.AsicContainer;
@@ -46,9 +45,12 @@ record DossierExporter(AttestationScreenContext context, LogKeyFile keyFile) {
             for (SignatureService.PartySignature signed : content.signatures()) {
                 addText.accept(
                         path + "." + signed.signer() + Dossier.PASSKEY,
-                        JsonCodec.write(new Dossier.PasskeyFile(
-                                signed.signature(),
-                                signed.blockedFrom().map(Instant::toString).orElse(""))));
+                        new Dossier.PasskeyFile(
+                                        signed.signature(),
+                                        signed.blockedFrom()
+                                                .map(Instant::toString)
+                                                .orElse(""))
+                                .toJson());
                 files.put(path + "." + signed.signer() + Dossier.TIME_STAMP, signed.timeStamp());
             }
             content.seals().forEach((alias, signature) -> files.put(path + "." + alias + Dossier.SEAL, signature));

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor;
-import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.ledger.Sha256;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A wallet in this browser. Its keys and credentials stay in {@code wallet.js}; the server knows only the documents. */
 @Route(WalletView.ROUTE)
@@ -69,7 +69,7 @@ public class WalletView extends AbstractConsoleView implements BeforeEnterObserv
                                 t("issued." + own.document().validity())))
                         .toList());
         HtmlContainer wallet = new HtmlContainer("chancery-wallet");
-        wallet.getElement().setAttribute("data-content", JsonCodec.write(data));
+        wallet.getElement().setAttribute("data-content", JsonMapper.shared().writeValueAsString(data));
         removeAll();
         add(new H1(t("wallet.title")), wallet);
         event.getUI().getPage().addJavaScript(SCRIPT);

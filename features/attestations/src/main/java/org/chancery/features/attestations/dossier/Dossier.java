@@ -1,5 +1,6 @@
 package org.chancery.features.attestations.dossier;
 
+import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.pki.PasskeySignature;
 
 /** The paths in a case's dossier. {@code docs/reference/dossiers.md} describes the files. */
@@ -32,5 +33,10 @@ public final class Dossier {
      *
      * @param blockedFrom when the key stopped being trusted, in ISO 8601; empty if it still was at the export
      */
-    public record PasskeyFile(PasskeySignature signature, String blockedFrom) {}
+    public record PasskeyFile(PasskeySignature signature, String blockedFrom) {
+
+        public String toJson() {
+            return JsonCodec.write(this);
+        }
+    }
 }
