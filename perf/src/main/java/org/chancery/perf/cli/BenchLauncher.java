@@ -206,9 +206,7 @@ public final class BenchLauncher {
     int credentials(@Parameters(defaultValue = "5000") int count, @Parameters(defaultValue = "760000") int keys)
             throws Exception {
         List<String> missed = new ArrayList<>(CredentialsBench.run(keptDirectory("credentials"), count));
-        if (keys > 0) {
-            missed.addAll(RekeyingBench.run(keptDirectory("rekeying"), keys));
-        }
+        missed.addAll(RekeyingBench.run(keptDirectory("rekeying"), keys));
         return reportTargets(missed);
     }
 

@@ -55,14 +55,12 @@ public final class RekeyingBench {
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private final Engine engine;
-
     private final int keys;
     private final RegisterLoadService loads;
     private final Actor proposer = ScenarioActors.named("data");
 
     private RekeyingBench(Engine engine, int keys) {
         this.engine = engine;
-
         this.keys = keys;
         loads = engine.service(RegisterLoadService.class);
     }
@@ -72,7 +70,7 @@ public final class RekeyingBench {
         ProcessBuilder node = new ProcessBuilder(ChildJvms.command(
                         directory,
                         RekeyingBench.class,
-                        List.of("-Xmx1g"),
+                        List.of("-Xmx3g"),
                         List.of(directory.toString(), Integer.toString(keys))))
                 .redirectErrorStream(true);
         Process first = node.start();
@@ -170,10 +168,11 @@ public final class RekeyingBench {
 
     private String load(String name, String header, IntFunction<String> row) throws IOException {
         CsvLoader loader = new CsvLoader(engine, proposer, KEYS, false, rows -> {});
+        // Sorted by key, as docs/how-to/use-registers.md advises for large files.
+        List<String> rows = IntStream.range(0, keys).mapToObj(row).sorted().toList();
         Optional<String> load = Optional.empty();
         for (int from = 0; from < keys; from += ROWS_PER_PART) {
-            byte[] part = IntStream.range(from, Math.min(keys, from + ROWS_PER_PART))
-                    .mapToObj(row)
+            byte[] part = rows.subList(from, Math.min(keys, from + ROWS_PER_PART)).stream()
                     .collect(Collectors.joining("\n", header + "\n", ""))
                     .getBytes(StandardCharsets.UTF_8);
             load = Optional.of(

@@ -1,6 +1,5 @@
 package org.chancery.features.attestations;
 
-import static org.chancery.engine.Permission.Check.NODE;
 import static org.chancery.engine.Permission.Check.OBJECT;
 import static org.chancery.engine.Permission.Check.PUBLIC;
 
@@ -10,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
 import org.chancery.engine.Permission;
 import org.chancery.engine.json.JsonCodec;
 
@@ -39,11 +37,7 @@ public interface CredentialService {
      * @throws EngineException.NotPermitted if the code is wrong, has expired or has been used
      */
     @Permission(PUBLIC)
-    @Command(value = "credentials.redeem", onRetry = "findRedeemed")
     String redeem(String code);
-
-    @Permission(NODE)
-    String findRedeemed(String code);
 
     @Permission(PUBLIC)
     String newNonce();

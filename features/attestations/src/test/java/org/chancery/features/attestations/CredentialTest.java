@@ -18,12 +18,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
+import org.chancery.features.attestations.engine.CredentialWriteService;
+import org.chancery.features.attestations.engine.CredentialWriteService.Place;
+import org.chancery.features.attestations.engine.CredentialWriteService.Reservation;
 import org.chancery.features.attestations.pki.Seal;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.Jwt;
@@ -260,5 +265,40 @@ class CredentialTest {
                         .getClaims(holder, code)
                         .predicates())
                 .isEqualTo(Map.of("over18", true, "over65", false));
+    }
+
+    @Test
+    void repeatedBatchFindsItsOwnPlaceAndAnotherAttemptIsRefusedAlone() {
+        CredentialWriteService writes = node.engine.service(CredentialWriteService.class);
+        String offer = chip.substring(0, 22);
+        var first = new Reservation("first", offer, offer, "entry");
+
+        List<Place> places = writes.reserve(List.of(
+                first,
+                new Reservation("second", offer, offer, "entry"),
+                new Reservation("third", chip.substring(14), offer, "entry")));
+
+        assertThat(places).extracting(Place::refusal).containsExactly("", "credential.invalid-grant", "");
+        assertThat(writes.reserve(List.of(first))).containsExactly(places.getFirst());
+    }
+
+    @Test
+    void oneOfManyConcurrentRedemptionsSucceeds() {
+        String code = credentials
+                .offer(holder, DogPack.issueLicence(node.engine, holder, chip))
+                .code();
+
+        List<CompletableFuture<String>> attempts = Stream.generate(
+                        () -> CompletableFuture.supplyAsync(() -> credentials.redeem(code), Thread::startVirtualThread))
+                .limit(20)
+                .toList();
+
+        assertThat(attempts.stream()
+                        .map(attempt -> attempt.handle((token, error) -> error == null
+                                        ? "redeemed"
+                                        : ((EngineException.NotPermitted) error.getCause()).code())
+                                .join()))
+                .containsOnly("redeemed", "credential.invalid-grant")
+                .containsOnlyOnce("redeemed");
     }
 }

@@ -4,20 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.persistence.RequestBatcher;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.engine.AccessLogService.PendingEntry;
 import org.chancery.ledger.Sha256;
@@ -35,18 +27,11 @@ final class AccessLogWriter {
     private static final int MAX_REMEMBERED = 20_000;
 
     private final AccessContext context;
-    private final Queue<QueuedRead> queue = new ConcurrentLinkedQueue<>();
-    private final Lock lock = new ReentrantLock();
-    private final Condition sent = lock.newCondition();
-
-    /** Whether a caller is sending a batch. Guarded by the lock. */
-    private boolean sending;
+    private final RequestBatcher<List<PendingEntry>, Boolean> batcher =
+            new RequestBatcher<>(MAX_READS_PER_RECORD, this::send);
 
     /** When each recent read was recorded, by the hash of its entries. */
     private final Map<String, Instant> recorded = new ConcurrentHashMap<>();
-
-    /** @param accepted false if the consent that the read relies on has ended */
-    private record QueuedRead(List<PendingEntry> entries, CompletableFuture<Boolean> accepted) {}
 
     AccessLogWriter(AccessContext context) {
         this.context = context;
@@ -69,16 +54,9 @@ final class AccessLogWriter {
         Instant now = context.now();
         List<List<PendingEntry>> fresh =
                 reads.stream().distinct().filter(read -> !isRepeat(read, now)).toList();
-        List<QueuedRead> own = fresh.stream()
-                .map(read -> new QueuedRead(identify(read), new CompletableFuture<>()))
-                .toList();
-        if (fresh.stream().anyMatch(read -> read.getFirst().entry().kind() == TrackerEntry.Kind.EMERGENCY_READ)) {
-            send(own); // alone, because its review case may fail to open
-        } else {
-            queue.addAll(own);
-            own.forEach(this::sendUntilDone);
-        }
-        if (!own.stream().allMatch(AccessLogWriter::isAccepted)) {
+        List<List<PendingEntry>> own =
+                fresh.stream().map(AccessLogWriter::identify).toList();
+        if (append(own).contains(false)) {
             throw new NotPermitted("access.consent-ended", Map.of());
         }
         if (recorded.size() > MAX_REMEMBERED) {
@@ -106,75 +84,26 @@ final class AccessLogWriter {
                         .toList())));
     }
 
-    /** One caller at a time sends what has queued up, including the others' reads. */
-    private void sendUntilDone(QueuedRead read) {
-        while (awaitTurn(read)) {
-            try {
-                send(Stream.generate(queue::poll)
-                        .limit(MAX_READS_PER_RECORD)
-                        .takeWhile(Objects::nonNull)
-                        .toList());
-            } finally {
-                endTurn();
-            }
+    private List<Boolean> append(List<List<PendingEntry>> reads) {
+        try {
+            return reads.stream().anyMatch(read -> read.getFirst().entry().kind() == TrackerEntry.Kind.EMERGENCY_READ)
+                    ? send(reads) // alone, because its review case may fail to open
+                    : batcher.submitAll(reads);
+        } catch (EngineException.UnknownOutcome unknown) { // the caller asked for no change, and can repeat the read
+            throw new EngineException.NotCurrent(unknown);
         }
     }
 
-    /** Returns false as soon as the read is done, so that its caller does not also wait for the next batch. */
-    private boolean awaitTurn(QueuedRead read) {
-        lock.lock();
-        try {
-            while (sending && !read.accepted().isDone()) {
-                sent.awaitUninterruptibly();
-            }
-            if (read.accepted().isDone()) {
-                return false;
-            }
-            sending = true;
-            return true;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void endTurn() {
-        lock.lock();
-        try {
-            sending = false;
-            sent.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void send(List<QueuedRead> batch) {
-        try {
-            List<String> refused = ActorContext.runAsEngine(() -> context.module()
-                    .shard()
-                    .replica()
-                    .services()
-                    .service(AccessLogService.class)
-                    .append(batch.stream()
-                            .flatMap(read -> read.entries().stream())
-                            .toList()));
-            batch.forEach(read -> read.accepted()
-                    .complete(
-                            !refused.contains(read.entries().getFirst().entry().id())));
-        } catch (RuntimeException | Error e) { // no caller may be left waiting
-            batch.forEach(read -> read.accepted().completeExceptionally(e));
-        }
-    }
-
-    /** The caller asked for no change, so an unknown outcome only means that the read can be repeated. */
-    private static boolean isAccepted(QueuedRead read) {
-        try {
-            return read.accepted().join();
-        } catch (CompletionException e) {
-            throw switch (e.getCause()) {
-                case EngineException.UnknownOutcome unknown -> new EngineException.NotCurrent(unknown);
-                case RuntimeException failure -> failure;
-                default -> e;
-            };
-        }
+    /** Returns false for each read whose consent has ended. */
+    private List<Boolean> send(List<List<PendingEntry>> reads) {
+        List<String> refused = ActorContext.runAsEngine(() -> context.module()
+                .shard()
+                .replica()
+                .services()
+                .service(AccessLogService.class)
+                .append(reads.stream().flatMap(List::stream).toList()));
+        return reads.stream()
+                .map(read -> !refused.contains(read.getFirst().entry().id()))
+                .toList();
     }
 }

@@ -3,14 +3,20 @@ package org.chancery.features.attestations.engine;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.UserAccount;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.persistence.RequestBatcher;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.SignatureService;
@@ -50,6 +56,16 @@ record AttestationContext(ModuleContext module) {
 
     <T> T run(Function<Connection, T> block) {
         return module.transactions().run(block);
+    }
+
+    /** Returns a batcher for one of the service's commands. Its records are the engine's, and name no holder. */
+    <T, R> RequestBatcher<T, R> newBatcher(BiFunction<CredentialWriteService, List<T>, List<R>> command) {
+        return new RequestBatcher<>(
+                CredentialWriteService.MAX_BATCH_SIZE,
+                batch -> CommandIdContext.runWith(
+                        UUID.randomUUID(),
+                        () -> ActorContext.runAsEngine(() ->
+                                command.apply(mainService(module.shard(), CredentialWriteService.class), batch))));
     }
 
     Instant now() {

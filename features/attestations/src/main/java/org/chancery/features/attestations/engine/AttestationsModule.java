@@ -68,6 +68,7 @@ public final class AttestationsModule
         DefaultPresentationService presentations = new DefaultPresentationService(context, own, foreign);
         c.services().register(OfficeService.class, office);
         c.services().register(CredentialService.class, new DefaultCredentialService(context, own));
+        c.services().register(CredentialWriteService.class, new DefaultCredentialWriteService(context));
         c.services().register(PresentationService.class, presentations);
         c.services().register(StoredCredentialService.class, presentations);
         c.services().register(EndorsementService.class, new DefaultEndorsementService(context));

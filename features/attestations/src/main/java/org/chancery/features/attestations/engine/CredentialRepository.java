@@ -5,6 +5,8 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.attestations.engine.CredentialWriteService.Place;
+import org.chancery.features.attestations.engine.CredentialWriteService.Reservation;
 import org.chancery.features.attestations.token.StatusList;
 
 /** Accesses {@code CH_CREDENTIAL} within one transaction. */
@@ -13,13 +15,29 @@ record CredentialRepository(Connection connection) {
     /** After this many occupied places in a row, the next list is started. A list is then about two thirds full. */
     private static final int MAX_COLLISIONS = 16;
 
+    /** Bounds the rows that one holder can cause. */
+    private static final int MAX_PER_DOCUMENT = 100;
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** @param document its code */
     record Row(int list, int index, String document) {}
 
+    Place reserve(Reservation request) {
+        Optional<Place> earlier = Jdbc.first(
+                connection,
+                "select ATTEMPT_, LIST_, INDEX_ from CH_CREDENTIAL where OFFER_ = ?",
+                row -> row.getString(1).equals(request.attempt())
+                        ? new Place("", row.getInt(2), row.getInt(3))
+                        : new Place("credential.invalid-grant", 0, 0),
+                request.offer());
+        return earlier.orElseGet(() -> findByDocument(request.document()).size() < MAX_PER_DOCUMENT
+                ? insert(request)
+                : new Place("credential.too-many", 0, 0));
+    }
+
     /** Chooses a random place, so that an index says nothing about its neighbours. */
-    Row insert(String offer, String document, String entry) {
+    private Place insert(Reservation request) {
         int list = Math.max(0, countLists() - 1);
         int index = RANDOM.nextInt(StatusList.SIZE);
         for (int collisions = 1;
@@ -30,21 +48,18 @@ record CredentialRepository(Connection connection) {
         }
         Jdbc.update(
                 connection,
-                "insert into CH_CREDENTIAL (LIST_, INDEX_, OFFER_, CODE_, ENTRY_) values (?, ?, ?, ?, ?)",
+                "insert into CH_CREDENTIAL (LIST_, INDEX_, OFFER_, ATTEMPT_, CODE_, ENTRY_) values (?, ?, ?, ?, ?, ?)",
                 list,
                 index,
-                offer,
-                document,
-                entry);
-        return new Row(list, index, document);
+                request.offer(),
+                request.attempt(),
+                request.document(),
+                request.entry());
+        return new Place("", list, index);
     }
 
     int countLists() {
         return (int) Jdbc.number(connection, "select coalesce(max(LIST_), -1) + 1 from CH_CREDENTIAL");
-    }
-
-    Optional<Row> findByOffer(String offer) {
-        return query("OFFER_", offer).stream().findFirst();
     }
 
     Optional<Row> find(int list, int index) {

@@ -3,7 +3,6 @@ package org.chancery.features.attestations.engine;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jose.jwk.ECKey;
-import java.sql.Connection;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -17,9 +16,12 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.persistence.RequestBatcher;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.OfficeService.Office;
+import org.chancery.features.attestations.engine.CredentialWriteService.Place;
+import org.chancery.features.attestations.engine.CredentialWriteService.Reservation;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.CredentialVerifier;
 import org.chancery.features.attestations.token.Jwt;
@@ -30,33 +32,40 @@ import org.chancery.ledger.TreeHead;
 
 /** Keeps offers, access tokens and nonces in {@link EncryptedTokens}, so that only redeeming an offer writes a record. */
 record DefaultCredentialService(
-        AttestationContext context, OwnStatusLists statusLists, Cache<List<Object>, Predicates> signed)
+        AttestationContext context,
+        OwnStatusLists statusLists,
+        Cache<List<Object>, Predicates> signed,
+        RequestBatcher<Reservation, Place> reservations)
         implements CredentialService {
-
-    /** Bounds the records that one holder can cause. */
-    private static final int MAX_PER_DOCUMENT = 100;
 
     /** A BBS credential is signed once a day, however often its holder asks. */
     private static final int MAX_CACHED = 10_000;
 
-    private record OfferCode(String id, String holder, String document) {}
+    private record OfferCode(String id, String holder, String document, String entry) {}
 
     private record AccessToken(String holder, String document, int list, int index) {}
 
     private record Nonce(String random) {}
 
     DefaultCredentialService(AttestationContext context, OwnStatusLists statusLists) {
-        this(context, statusLists, Caffeine.newBuilder().maximumSize(MAX_CACHED).build());
+        this(
+                context,
+                statusLists,
+                Caffeine.newBuilder().maximumSize(MAX_CACHED).build(),
+                context.newBatcher(CredentialWriteService::reserve));
     }
 
     @Override
     public Offer offer(Actor holder, String documentCode) {
-        String type = requireValid(holder.personId(), documentCode).document().type();
+        Claims claims = requireValid(holder.personId(), documentCode);
         Office office = context.office();
         return new Offer(
                 office.url(),
-                type,
-                office.tokens().write(new OfferCode(random(), holder.personId(), documentCode), TOKEN_LIFETIME));
+                claims.document().type(),
+                office.tokens()
+                        .write(
+                                new OfferCode(random(), holder.personId(), documentCode, claims.entry()),
+                                TOKEN_LIFETIME));
     }
 
     private Claims requireValid(String holder, String documentCode) {
@@ -74,40 +83,13 @@ record DefaultCredentialService(
     @Override
     public String redeem(String code) {
         OfferCode offer = read(code, OfferCode.class, "credential.invalid-grant");
-        Function<Connection, CredentialRepository.Row> insert = connection -> {
-            CredentialRepository credentials = new CredentialRepository(connection);
-            if (credentials.findByOffer(offer.id()).isPresent()) {
-                throw new EngineException.NotPermitted("credential.invalid-grant", Map.of());
-            }
-            if (credentials.findByDocument(offer.document()).size() >= MAX_PER_DOCUMENT) {
-                throw new EngineException.NotPermitted("credential.too-many", Map.of());
-            }
-            return credentials.insert(
-                    offer.id(),
-                    offer.document(),
-                    requireValid(offer.holder(), offer.document()).entry());
-        };
-        Actor holder = AttestationContext.citizen(offer.holder());
-        try {
-            return toAccessToken(offer, context.module().transactions().runAs(holder, insert));
-        } catch (EngineException.Failed duplicateKey) { // another request took the same offer or place
-            return toAccessToken(offer, context.module().transactions().runAs(holder, insert));
+        Place place = reservations.submit(new Reservation(random(), offer.id(), offer.document(), offer.entry()));
+        if (!place.refusal().isEmpty()) {
+            throw new EngineException.NotPermitted(place.refusal(), Map.of());
         }
-    }
-
-    @Override
-    public String findRedeemed(String code) {
-        OfferCode offer = read(code, OfferCode.class, "credential.invalid-grant");
-        return toAccessToken(
-                offer,
-                context.run(connection -> new CredentialRepository(connection).findByOffer(offer.id()))
-                        .orElseThrow());
-    }
-
-    private String toAccessToken(OfferCode offer, CredentialRepository.Row row) {
         return context.office()
                 .tokens()
-                .write(new AccessToken(offer.holder(), offer.document(), row.list(), row.index()), TOKEN_LIFETIME);
+                .write(new AccessToken(offer.holder(), offer.document(), place.list(), place.index()), TOKEN_LIFETIME);
     }
 
     private <T extends Record> T read(String token, Class<T> type, String error) {
@@ -127,7 +109,7 @@ record DefaultCredentialService(
         AccessToken access = read(accessToken, AccessToken.class, "credential.invalid-token");
         Office office = context.office();
         ECKey holderKey = verifyProof(proof, office);
-        // Checked again, and after the row: a status list has missed any change that came before the row.
+        // Checked after the row: a status list has missed any change that came before the row.
         if (context.run(connection -> new CredentialRepository(connection).find(access.list(), access.index()))
                 .isEmpty()) {
             throw new EngineException.NotCurrent(null);

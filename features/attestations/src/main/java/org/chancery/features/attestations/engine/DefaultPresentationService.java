@@ -10,10 +10,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.persistence.RequestBatcher;
 import org.chancery.engine.template.TemplateProperties;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.PresentationService;
+import org.chancery.features.attestations.engine.CredentialWriteService.NewPresentation;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.CredentialVerifier;
 import org.chancery.features.attestations.token.CredentialVerifier.Presentation;
@@ -23,7 +25,11 @@ import org.chancery.features.attestations.token.StatusList;
 import org.chancery.features.attestations.token.TrustedIssuer;
 
 /** Verifies presentations against the trust register and the status lists. */
-record DefaultPresentationService(AttestationContext context, OwnStatusLists own, ForeignStatusLists foreign)
+record DefaultPresentationService(
+        AttestationContext context,
+        OwnStatusLists own,
+        ForeignStatusLists foreign,
+        RequestBatcher<NewPresentation, String> writes)
         implements PresentationService, StoredCredentialService {
 
     /** A document type's name, or a whole {@code vct}. */
@@ -33,6 +39,10 @@ record DefaultPresentationService(AttestationContext context, OwnStatusLists own
     private static final int MAX_CLAIMS = 20;
 
     private record State(String person, String vct, List<String> claims, boolean redirect) {}
+
+    DefaultPresentationService(AttestationContext context, OwnStatusLists own, ForeignStatusLists foreign) {
+        this(context, own, foreign, context.newBatcher(CredentialWriteService::store));
+    }
 
     @Override
     public Request request(Actor user, String type, List<String> claims, boolean redirect) {
@@ -73,19 +83,22 @@ record DefaultPresentationService(AttestationContext context, OwnStatusLists own
             throw new EngineException.NotPermitted("presentation.other-user", Map.of());
         }
         Request request = toRequest(token, state);
-        Refusal.REPLAYED.unless(!context.run(
-                connection -> presentations(connection).exists(request.nonce()))); // before any issuer is called
+        String attempt = CommandIdContext.nextOrRandom().toString(); // the same if the next leader repeats the command
+        Refusal.REPLAYED.unless(
+                context.run(connection -> presentations(connection).findAttempt(request.nonce()))
+                        .map(attempt::equals)
+                        .orElse(true)); // before any issuer is called
         Presentation verified =
                 verifier(foreign::fetch).verify(text, state.vct(), request.clientId(), request.nonce(), context.now());
         Refusal.INCOMPLETE.unless(verified.claims().keySet().containsAll(state.claims()));
         verified.claims().keySet().retainAll(state.claims()); // keeps nothing that was not asked for
-        new CaseKeyProvider(context.module().keys()).getOrCreate(List.of(state.person()));
-        context.module()
-                .transactions()
-                .execute(
-                        AttestationContext.citizen(state.person()),
-                        connection -> presentations(connection)
-                                .insert(request.nonce(), state.person(), state.vct(), context.now(), verified));
+        String content =
+                new EncryptedColumn(context.module().keys()).write(request.nonce(), List.of(state.person()), verified);
+        String refusal =
+                writes.submit(new NewPresentation(attempt, request.nonce(), state.person(), state.vct(), content));
+        if (!refusal.isEmpty()) {
+            throw new EngineException.NotPermitted(refusal, Map.of());
+        }
         foreign.saveFetched();
     }
 

@@ -3,11 +3,10 @@ package org.chancery.features.attestations.engine;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.attestations.engine.CredentialWriteService.NewPresentation;
 import org.chancery.features.attestations.token.CredentialVerifier.Presentation;
 import org.chancery.features.attestations.token.Refusal;
 import org.chancery.ledger.SubjectKeyStore;
@@ -22,24 +21,36 @@ record PresentationRepository(Connection connection, SubjectKeyStore keys) {
 
     record Row(String id, Presentation content) {}
 
-    void insert(String id, String person, String vct, Instant now, Presentation content) {
-        Refusal.REPLAYED.unless(!exists(id));
-        if (Jdbc.number(connection, "select count(*) from CH_PRESENTATION where PERSON_ = ? and CASE_ = ''", person)
+    /** Returns an error code; empty if the presentation is stored. */
+    String store(NewPresentation request, Instant now) {
+        Optional<String> earlier = findAttempt(request.id());
+        if (earlier.isPresent()) {
+            return earlier.get().equals(request.attempt())
+                    ? ""
+                    : Refusal.REPLAYED.exception().code();
+        }
+        if (Jdbc.number(
+                        connection,
+                        "select count(*) from CH_PRESENTATION where PERSON_ = ? and CASE_ = ''",
+                        request.person())
                 >= MAX_UNUSED) {
-            throw new EngineException.NotPermitted("presentation.too-many", Map.of());
+            return "presentation.too-many";
         }
         Jdbc.update(
                 connection,
-                "insert into CH_PRESENTATION (ID_, PERSON_, TYPE_, AT_, CASE_, CONTENT_) values (?, ?, ?, ?, '', ?)",
-                id,
-                person,
-                vct,
+                "insert into CH_PRESENTATION (ID_, ATTEMPT_, PERSON_, TYPE_, AT_, CASE_, CONTENT_) values (?, ?, ?, ?, ?, '', ?)",
+                request.id(),
+                request.attempt(),
+                request.person(),
+                request.vct(),
                 now,
-                new EncryptedColumn(keys).write(id, List.of(person), content));
+                request.content());
+        return "";
     }
 
-    boolean exists(String id) {
-        return Jdbc.exists(connection, "select 1 from CH_PRESENTATION where ID_ = ?", id);
+    Optional<String> findAttempt(String id) {
+        return Jdbc.first(
+                connection, "select ATTEMPT_ from CH_PRESENTATION where ID_ = ?", row -> row.getString(1), id);
     }
 
     Optional<Row> findUnused(String person, String vct, Instant now) {

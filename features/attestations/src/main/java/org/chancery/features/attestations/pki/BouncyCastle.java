@@ -10,10 +10,11 @@ import org.bouncycastle.operator.DigestCalculatorProvider;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.bc.BcDigestCalculatorProvider;
 
-/** The provider of this package. It is not registered, because its SM2 keys do not mix with those of the JDK. */
-final class BouncyCastle {
+/** The provider of this module. It is not registered, because its SM2 keys do not mix with those of the JDK. */
+public final class BouncyCastle {
 
-    static final Provider PROVIDER = new BouncyCastleProvider();
+    public static final Provider PROVIDER = new BouncyCastleProvider();
+
     static final DigestCalculatorProvider DIGESTS = new BcDigestCalculatorProvider();
 
     private BouncyCastle() {}

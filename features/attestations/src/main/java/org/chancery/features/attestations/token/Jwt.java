@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.features.attestations.pki.BouncyCastle;
 import org.chancery.features.attestations.pki.Seal;
 import org.chancery.ledger.Sha256;
 
@@ -119,7 +120,9 @@ public record Jwt(JWSObject jws, JsonNode header, JsonNode claims) {
 
     public boolean isSignedBy(ECKey key) {
         try {
-            return new ECDSAVerifier(key).verify(jws.getHeader(), jws.getSigningInput(), jws.getSignature());
+            ECDSAVerifier verifier = new ECDSAVerifier(key);
+            verifier.getJCAContext().setProvider(BouncyCastle.PROVIDER); // over three times as fast as the JDK
+            return verifier.verify(jws.getHeader(), jws.getSigningInput(), jws.getSignature());
         } catch (JOSEException e) {
             return false;
         }

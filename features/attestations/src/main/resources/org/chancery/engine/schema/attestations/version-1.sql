@@ -1,10 +1,12 @@
 -- Credentials, presentations, signed documents and the steps that wait for seals or peers. Runs on H2 and PostgreSQL.
 
 -- A credential's place in a status list. OFFER_ is the redeemed offer, CODE_ the document, and ENTRY_ its entry's key hash.
+-- Here and below, ATTEMPT_ identifies the call that wrote the row.
 create table CH_CREDENTIAL (
   LIST_ integer not null,
   INDEX_ integer not null,
   OFFER_ varchar(22) not null,
+  ATTEMPT_ varchar(22) not null,
   CODE_ varchar(22) not null,
   ENTRY_ varchar(43) not null,
   primary key (LIST_, INDEX_)
@@ -16,6 +18,7 @@ create index CH_CREDENTIAL_ENTRY on CH_CREDENTIAL (ENTRY_);
 -- ID_ is the request's nonce. CASE_ is empty unless an open case uses it. CONTENT_ is encrypted, and empty after that case.
 create table CH_PRESENTATION (
   ID_ varchar(43) not null,
+  ATTEMPT_ varchar(36) not null,
   PERSON_ varchar(64) not null,
   TYPE_ varchar(255) not null,
   AT_ bigint not null,
