@@ -32,7 +32,7 @@ public interface CredentialService {
     Offer offer(Actor holder, String documentCode);
 
     /**
-     * Gives the credential its place in a status list, and returns an access token.
+     * Gives the credential its place in a status list, and returns an access token. {@link #issue} checks that the document is still valid.
      *
      * @throws EngineException.NotPermitted if the code is wrong, has expired or has been used
      */

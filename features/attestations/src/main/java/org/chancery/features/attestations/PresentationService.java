@@ -51,7 +51,8 @@ public interface PresentationService {
     }
 
     /**
-     * Verifies a presentation, and keeps it for the user who made the request.
+     * Verifies a presentation, and keeps it for the user who made the request. If the quorum is lost just then, the call can
+     * fail although the presentation is kept. Sending it again is then refused as a replay.
      *
      * @throws EngineException.NotPermitted with a {@link Refusal}
      */

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EachDatabase;
@@ -280,6 +281,23 @@ class CredentialTest {
 
         assertThat(places).extracting(Place::refusal).containsExactly("", "credential.invalid-grant", "");
         assertThat(writes.reserve(List.of(first))).containsExactly(places.getFirst());
+    }
+
+    @Test
+    void batchesOfSeveralNodesForOneOfferDoNotFailEachOther() {
+        CredentialWriteService writes = node.engine.service(CredentialWriteService.class);
+        String offer = chip.substring(0, 22);
+
+        List<CompletableFuture<List<Place>>> batches = IntStream.range(0, 8)
+                .mapToObj(sender -> List.of(new Reservation("node " + sender, offer, offer, "entry")))
+                .map(batch -> CompletableFuture.supplyAsync(() -> writes.reserve(batch), Thread::startVirtualThread))
+                .toList();
+
+        assertThat(batches)
+                .flatMap(CompletableFuture::join)
+                .extracting(Place::refusal)
+                .containsOnly("", "credential.invalid-grant")
+                .containsOnlyOnce("");
     }
 
     @Test

@@ -58,7 +58,7 @@ record AttestationContext(ModuleContext module) {
         return module.transactions().run(block);
     }
 
-    /** Returns a batcher for one of the service's commands. Its records are the engine's, and name no holder. */
+    /** Returns a batcher for one of the service's commands. Its records are the engine's, and have no actor. */
     <T, R> RequestBatcher<T, R> newBatcher(BiFunction<CredentialWriteService, List<T>, List<R>> command) {
         return new RequestBatcher<>(
                 CredentialWriteService.MAX_BATCH_SIZE,

@@ -8,7 +8,7 @@ import org.chancery.engine.Permission;
 
 /**
  * Writes the rows of many wallets' requests in one record. Each request has an {@code attempt}, by which a repeated call
- * tells its own row from a replay.
+ * distinguishes its own row from a replay.
  */
 public interface CredentialWriteService {
 

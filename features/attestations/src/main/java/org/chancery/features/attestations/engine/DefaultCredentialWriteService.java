@@ -2,18 +2,18 @@ package org.chancery.features.attestations.engine;
 
 import java.util.List;
 
-/** Runs each batch in one transaction. */
+/** Runs one batch at a time, because those of different nodes could choose the same key. */
 record DefaultCredentialWriteService(AttestationContext context) implements CredentialWriteService {
 
     @Override
-    public List<Place> reserve(List<Reservation> reservations) {
+    public synchronized List<Place> reserve(List<Reservation> reservations) {
         return context.run(connection -> reservations.stream()
                 .map(new CredentialRepository(connection)::reserve)
                 .toList());
     }
 
     @Override
-    public List<String> store(List<NewPresentation> presentations) {
+    public synchronized List<String> store(List<NewPresentation> presentations) {
         return context.run(connection -> {
             var repository =
                     new PresentationRepository(connection, context.module().keys());

@@ -84,10 +84,12 @@ record DefaultPresentationService(
         }
         Request request = toRequest(token, state);
         String attempt = CommandIdContext.nextOrRandom().toString(); // the same if the next leader repeats the command
-        Refusal.REPLAYED.unless(
-                context.run(connection -> presentations(connection).findAttempt(request.nonce()))
-                        .map(attempt::equals)
-                        .orElse(true)); // before any issuer is called
+        Optional<String> earlier =
+                context.run(connection -> presentations(connection).findAttempt(request.nonce()));
+        if (earlier.isPresent()) { // before any issuer is called
+            Refusal.REPLAYED.unless(earlier.get().equals(attempt));
+            return;
+        }
         Presentation verified =
                 verifier(foreign::fetch).verify(text, state.vct(), request.clientId(), request.nonce(), context.now());
         Refusal.INCOMPLETE.unless(verified.claims().keySet().containsAll(state.claims()));
