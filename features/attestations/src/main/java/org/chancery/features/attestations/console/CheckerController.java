@@ -124,7 +124,7 @@ class CheckerController implements PortalModule {
                 "url",
                 issuer.url(),
                 "keys",
-                issuer.keys().path("keys").isArray() ? issuer.keys().get("keys") : List.of(),
+                issuer.listKeys(),
                 "mayIssue",
                 issuer.mayIssue().stream()
                         .map(type -> type.equals(TrustedIssuer.ANY) ? type : Credential.toVct(type))

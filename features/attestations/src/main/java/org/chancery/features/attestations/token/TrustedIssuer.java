@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -66,6 +67,15 @@ public record TrustedIssuer(
                 .map(String::strip)
                 .filter(item -> !item.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns its JSON Web Keys as maps, of whatever algorithm. */
+    public List<?> listKeys() {
+        return keys.path("keys")
+                .valueStream()
+                .filter(JsonNode::isObject)
+                .map(jwk -> JsonCodec.JSON.convertValue(jwk, Map.class))
+                .toList();
     }
 
     /** @throws EngineException.NotPermitted unless one of its keys has signed the token */
