@@ -35,6 +35,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(name = "service", description = "Create, check, test, propose and export service packs.")
 final class ServiceCommand {
 
+    /** Business registration and the follow-up of ended cases, which any pack may use without declaring them. */
+    private static final List<String> BASE_SERVICES = List.of("est", "evl");
+
     private static final String PACKS = "/api/packs";
     private static final String DIRECTORY_HELP = "The pack's directory.";
 
@@ -126,6 +129,22 @@ final class ServiceCommand {
         return passed ? ExitCodes.OK : ExitCodes.NEGATIVE;
     }
 
+    /**
+     * Returns the shipped packs to deploy beside a pack. Deploying all takes most of the time, and an unchanged shipped pack
+     * declares those that it needs.
+     */
+    private static List<ModelFiles> findShipped(ModelFiles pack, boolean alone) {
+        List<ModelFiles> all = ShippedPacks.available();
+        if (!alone || all.stream().map(ModelFiles::hash).noneMatch(pack.hash()::equals)) {
+            return all;
+        }
+        List<String> needed = new ArrayList<>(pack.manifest().orElseThrow().services());
+        needed.addAll(BASE_SERVICES);
+        return all.stream()
+                .filter(other -> needed.contains(other.manifest().orElseThrow().process()))
+                .toList();
+    }
+
     private boolean checkAnd(
             PackDirectory pack, SandboxOptions options, BiPredicate<OfflineWorkbench, PackReportPrinter> next)
             throws IOException {
@@ -135,7 +154,7 @@ final class ServiceCommand {
         }
         toCheck.add(pack);
         Map<String, ModelFiles> others = new LinkedHashMap<>();
-        ShippedPacks.available()
+        findShipped(pack.files(), options.dependencies.isEmpty())
                 .forEach(files -> others.put(files.manifest().orElseThrow().process(), files));
         toCheck.forEach(each -> others.put(each.service(), each.files()));
         others.remove(pack.service());
