@@ -38,11 +38,19 @@ public final class ShippedPacks {
 
     private ShippedPacks() {}
 
-    /** Returns the packs whose modules are installed. */
+    /** Returns the packs whose modules are installed, and whose needed services are available too. */
     public static List<ModelFiles> available() {
         return PACKS.values().stream()
-                .filter(pack -> manifest(pack).missingModules().isEmpty())
+                .filter(pack -> isAvailable(manifest(pack)))
                 .toList();
+    }
+
+    private static boolean isAvailable(PackManifest manifest) {
+        return manifest.missingModules().isEmpty()
+                && PACKS.values().stream()
+                        .map(ShippedPacks::manifest)
+                        .filter(other -> manifest.services().contains(other.process()))
+                        .allMatch(ShippedPacks::isAvailable);
     }
 
     /** @param name the pack's directory, such as {@code traffic-relief} */
