@@ -42,8 +42,15 @@ final class LocalClusterFixture implements AutoCloseable {
                 "--data=" + directory.resolve("cluster"),
                 "--port=" + port,
                 "--profile=demo");
-
-        awaitLine("cluster", "nodes are ready");
+        try {
+            awaitLine("cluster", "nodes are ready");
+        } catch (IOException | AssertionError notReady) {
+            // No test can close this fixture now, and the cluster would restart its nodes for ever.
+            List<ProcessHandle> started = cluster.descendants().toList();
+            cluster.destroyForcibly();
+            started.forEach(ProcessHandle::destroyForcibly);
+            throw notReady;
+        }
     }
 
     Path node(int number) {
