@@ -193,12 +193,18 @@ public final class IntegrityScanner implements AutoCloseable {
         peerCheck.get().forEach(state::verifyTable);
     }
 
-    /** Advances the state to the leaves that the database has applied. */
+    /**
+     * Advances the state to the leaves that the database has applied now. It does not follow later ones: under constant
+     * load it would never finish, and no scan would start.
+     */
     private void catchUp() {
-        while (!stopped && state.size() < gate.appliedLeaves().watermark()) {
+        long target = gate.appliedLeaves().watermark();
+        while (!stopped && state.size() < Math.min(target, gate.appliedLeaves().watermark())) {
             long from = System.nanoTime();
             state.advanceTo(Math.min(gate.appliedLeaves().watermark(), state.size() + CATCH_UP_BATCH));
-            sleep(since(from).toMillis());
+            if (!isScanRequested()) {
+                sleep(since(from).toMillis());
+            }
         }
         if (state.size() == ledger.head().size()) {
             state.rememberHash();
