@@ -84,7 +84,11 @@ class CrossBorderIT {
 
         private final InMemoryLedger ledger = new InMemoryLedger();
         private final HttpServer server = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
-        private final String url = "http://localhost:" + server.getAddress().getPort();
+        private final String address = "http://localhost:" + server.getAddress().getPort();
+
+        /** The issuer's URL has a host name of its own, as in {@code demo federation}. */
+        private final String url = address.replace("//", "//office.");
+
         private final EngineNode engine;
         private final CallScheduler calls;
 
@@ -157,8 +161,8 @@ class CrossBorderIT {
         }
 
         void connect(Deployment destination) {
-            Endpoint endpoint =
-                    Endpoint.named(DESTINATION).calledAt(List.of(destination.url), Endpoint.Authentication.NONE, "");
+            Endpoint endpoint = Endpoint.named(DESTINATION)
+                    .calledAt(List.of(destination.address), Endpoint.Authentication.NONE, "");
             engine.service(EndpointService.class).propose(administrator("p-first"), endpoint);
             engine.service(EndpointService.class)
                     .approve(administrator("p-second"), DESTINATION, endpoint.fingerprint());

@@ -81,6 +81,12 @@ class FederationIT {
                             "the issuer civil-affairs",
                             "the peer city-hall",
                             "the peer civil-affairs"));
+            String issuer = send(request(port, "founder", "/.well-known/jwt-vc-issuer"))
+                    .path("issuer")
+                    .asText();
+            assertThat(Files.readString(output))
+                    .as("wallets return to the address at which users sign in")
+                    .contains(" " + issuer + "/");
             assertThat(Files.readString(directory.resolve("city-hall/log.vkey")))
                     .isNotEqualTo(Files.readString(directory.resolve("civil-affairs/log.vkey")));
 

@@ -63,13 +63,18 @@ final class FederationCommand extends ServerCommand {
                 .addShutdownHook(new Thread(() -> processes.parallelStream().forEach(NodeProcess::close)));
         processes.forEach(NodeProcess::start);
         processes.forEach(NodeProcess::awaitReady);
-        out.printf("%n%d deployments are ready, and connect to each other within seconds.%n%n", count);
-        // Browsers share cookies between the ports of one host.
-        IntStream.range(0, count)
-                .forEach(i -> out.printf("  %1$-14s http://%1$s.localhost:%2$d/%n", NAMES.get(i), port + i));
+        out.printf(
+                "%n%d deployments are ready. Before you use them, wait until each has logged every peer and issuer.%n%n",
+                count);
+        IntStream.range(0, count).forEach(i -> out.printf("  %-14s %s/%n", NAMES.get(i), publicUrl(i)));
         out.printf("%nStop with Ctrl-C.%n");
         out.flush();
         return ExitCodes.OK;
+    }
+
+    /** Each deployment has its own host name, because browsers share cookies between the ports of one host. */
+    private String publicUrl(int index) {
+        return "http://" + NAMES.get(index) + ".localhost:" + (port + index);
     }
 
     private NodeProcess deployment(int index) {
@@ -82,6 +87,7 @@ final class FederationCommand extends ServerCommand {
                 "--profile=demo",
                 "--empty",
                 "--set=chancery.origin=" + name + ".chancery.local/main",
+                "--set=chancery.mail.console=" + publicUrl(index),
                 "--set=chancery.exchange.demo-peers=" + peers);
         return new NodeProcess(name, directory.toAbsolutePath().resolve(name), port + index, options, out);
     }

@@ -65,9 +65,11 @@ final class ForeignStatusLists {
     }
 
     static Optional<String> download(String uri) {
+        // Browsers resolve every name below localhost to this machine (RFC 6761, section 6.3). Java does not.
+        String resolvable = uri.replaceFirst("^http://[a-z0-9-]+\\.localhost(?=:\\d+/)", "http://localhost");
         try {
             HttpRequest.Builder request =
-                    HttpRequest.newBuilder(URI.create(uri)).header("Accept", "application/" + StatusList.TYPE);
+                    HttpRequest.newBuilder(URI.create(resolvable)).header("Accept", "application/" + StatusList.TYPE);
             return Optional.of(new String(
                             Client.INSTANCE.send(request, StatusList.MAX_LENGTH).body(), StandardCharsets.UTF_8)
                     .strip());
