@@ -1,13 +1,17 @@
 package org.chancery.ledger.verify;
 
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.HexFormat;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.ledger.Sha256;
 
-/** Verifies RFC 8032 Ed25519 signatures, using the JDK. */
+/** Verifies RFC 8032 Ed25519 signatures, using the JDK. Thread-safe. */
 final class Ed25519Verifier {
 
     static final int KEY_LENGTH = 32;
@@ -16,12 +20,40 @@ final class Ed25519Verifier {
     /** SubjectPublicKeyInfo before the 32 bytes of the key, RFC 8410 §4. */
     private static final byte[] SPKI_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
 
+    private static final int MAX_REMEMBERED = 1_024;
+
+    /**
+     * Hashes of the signatures that were found valid, each with its key and message. The receipts of a case share their
+     * checkpoints, and hashing is a hundred times faster than verifying.
+     */
+    private static final Set<String> VALID = ConcurrentHashMap.newKeySet();
+
     private Ed25519Verifier() {}
 
     static boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
-        if (signature.length != SIGNATURE_LENGTH) {
+        if (publicKey.length != KEY_LENGTH || signature.length != SIGNATURE_LENGTH) {
             return false; // older JDKs accept a trailing zero byte
         }
+        // The fixed lengths make the concatenation unambiguous.
+        String hash = Sha256.hex(ByteBuffer.allocate(KEY_LENGTH + SIGNATURE_LENGTH + message.length)
+                .put(publicKey)
+                .put(signature)
+                .put(message)
+                .array());
+        if (VALID.contains(hash)) {
+            return true;
+        }
+        if (!verifyWithJdk(publicKey, message, signature)) {
+            return false;
+        }
+        if (VALID.size() >= MAX_REMEMBERED) {
+            VALID.clear();
+        }
+        VALID.add(hash);
+        return true;
+    }
+
+    private static boolean verifyWithJdk(byte[] publicKey, byte[] message, byte[] signature) {
         try {
             byte[] encoded = HexFormat.of()
                     .parseHex(HexFormat.of().formatHex(SPKI_PREFIX)
