@@ -14,7 +14,10 @@ import org.chancery.features.accounts.bank.BankParty;
 /** Exchanges payment orders and statements with the bank, and reconciles them. See {@code docs/reference/payments.md}. */
 public interface PaymentService {
 
-    /** Returns a case's payment requests and orders, oldest first, for any user who may see the case. */
+    /**
+     * Returns a case's payment requests and orders, oldest first, for any user who may see the case. A party does not get
+     * the open requests that another party has to pay.
+     */
     @Permission(Permission.Check.OBJECT)
     List<Payment> list(Actor actor, String caseNumber);
 

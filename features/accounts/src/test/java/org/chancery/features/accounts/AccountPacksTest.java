@@ -157,6 +157,11 @@ class AccountPacksTest {
                         .orElseThrow()
                         .element())
                 .isEqualTo("deposit");
+        PaymentService payments = NODE.service(PaymentService.class);
+        assertThat(payments.list(buyer, number)).hasSize(1);
+        assertThat(payments.list(otherPerson("party:coowner"), number))
+                .as("only the buyer is asked to pay")
+                .isEmpty();
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.template.WaitingStep;
@@ -33,14 +34,35 @@ record DefaultPaymentService(ModuleContext context, BankExchange exchange) imple
         return context.transactions().run(connection -> {
             CaseRepository cases = new CaseRepository(connection);
             List<Row> rows = new PaymentRepository(connection).findByCase(caseNumber);
-            boolean visible = !rows.isEmpty()
-                    && new CaseAccessPolicy(
-                                    context.engine().getTaskService(),
-                                    context.models().files())
-                            .visibility(actor, cases.findByNumber(caseNumber).orElseThrow(), cases)
-                            .isPresent();
-            return visible ? toPayments(connection, rows) : List.of();
+            if (rows.isEmpty()) {
+                return List.of();
+            }
+            CaseEntity caseEntity = cases.findByNumber(caseNumber).orElseThrow();
+            boolean visible = new CaseAccessPolicy(
+                            context.engine().getTaskService(), context.models().files())
+                    .visibility(actor, caseEntity, cases)
+                    .isPresent();
+            return toPayments(
+                    connection,
+                    rows.stream()
+                            .filter(row -> visible
+                                    && !asksAnotherParty(new PartyRepository(connection), caseEntity, actor, row))
+                            .toList());
         });
+    }
+
+    /** A payer who has not joined the case cannot see the request, so the others get it to pass on. */
+    private static boolean asksAnotherParty(PartyRepository parties, CaseEntity caseEntity, Actor actor, Row row) {
+        if (row.state() != State.REQUESTED
+                || parties.findSubjectId(caseEntity, actor.personId()).isEmpty()) {
+            return false;
+        }
+        List<String> payers = parties.findParticipants(caseEntity).stream()
+                .filter(person -> parties.findSubjectId(caseEntity, person)
+                        .filter(row.payerSubjects()::contains)
+                        .isPresent())
+                .toList();
+        return !payers.isEmpty() && !payers.contains(actor.personId());
     }
 
     @Override
