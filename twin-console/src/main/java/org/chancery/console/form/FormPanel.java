@@ -93,7 +93,7 @@ public class FormPanel extends Div {
     }
 
     /**
-     * In a demo, creates a button that fills the form with example data.
+     * In a demo, creates a button that fills the form with example data, if it has fields.
      *
      * @param element the task's id; empty for the application form
      * @param afterwards runs when the form is filled
@@ -101,6 +101,7 @@ public class FormPanel extends Div {
     public Optional<NativeButton> exampleButton(String service, String element, Runnable afterwards) {
         return FormLookupConnector.beans(FormExampleProvider.class)
                 .findFirst()
+                .filter(any -> schema.findValue("key") != null)
                 .map(examples -> new ActionButton("fill-example", getTranslation("demo.fill"), () -> {
                     Map<String, Object> values = examples.example(service, element, schema.toString());
                     feedback.removeAll();

@@ -28,6 +28,9 @@ public class SlaPanel extends Section {
 
     private final transient SlaPanelFactory context;
     private transient Optional<Instant> stepDue;
+    /** Whether the user has a deadline, which they could confuse with the office's remaining days. */
+    private boolean ownDeadline;
+
     private final Div line = Widgets.box("clock-line");
     private final Paragraph waitingText = Widgets.styled(new Paragraph(), "clock-why");
     private final Div dates = new Div();
@@ -92,6 +95,7 @@ public class SlaPanel extends Section {
         SlaFormatter formatter = context.formatter(getLocale());
         Optional<WaitState> waitState =
                 number.isEmpty() ? Optional.empty() : context.slaService().waitState(CurrentUser.actor(), number);
+        ownDeadline = waitState.filter(WaitState::mine).flatMap(WaitState::due).isPresent();
         onTimeText = waitState
                 .filter(waiting ->
                         status.filter(known -> known.state() == State.ON_TIME).isPresent())
@@ -135,7 +139,10 @@ public class SlaPanel extends Section {
             line.add(new Span(onTimeText.get()));
         } else {
             line.add(new SlaStatusTag(status, formatter));
-            formatter.remaining(status).ifPresent(remaining -> line.add(new Span(remaining)));
+            formatter
+                    .remaining(status)
+                    .filter(any -> !ownDeadline)
+                    .ifPresent(remaining -> line.add(new Span(remaining)));
         }
     }
 
