@@ -41,7 +41,7 @@ async function findLists(uri) {
 async function describe(text) {
   const now = Date.now() / 1000;
   if (now > data.created + MAX_AGE) throw new Refusal('old-page');
-  const source = ({ issuer, vct }) => h('p', {}, t('checker.issuer', words.title(vct), new URL(issuer.url).host));
+  const source = ({ issuer, vct }) => h('p', {}, t('checker.issuer', words.title(vct), issuer.title, new URL(issuer.url).host));
   if (text.startsWith(PREFIX)) {
     const proof = await verifyPredicate(text, data.issuers, challenge, now);
     return notice('done', t('checker.proven', words.predicate(proof.vct, proof.name), proof.day), source(proof), h('p', {}, t('checker.proven.text')));

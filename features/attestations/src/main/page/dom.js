@@ -33,7 +33,7 @@ export function createWords({ texts, types, language }) {
     value,
     title: (vct) => find(vct, 'title') ?? vct,
     predicate: (vct, name) => (name === 'valid' ? t('wallet.predicate.valid') : (find(vct, `predicate.${name}`) ?? name)),
-    time: (seconds) => new Date(seconds * 1000).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
+    time: (seconds) => new Date(seconds * 1000).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'long' }),
     facts: (vct, claims) =>
       h('dl', { className: 'claims' }, sort(vct, claims).flatMap(([name, content]) => [
         h('dt', {}, label(vct, name)),

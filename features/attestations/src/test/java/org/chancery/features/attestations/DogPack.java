@@ -113,6 +113,8 @@ public final class DogPack {
     }
 
     public static ModelFiles files() {
+        String link = """
+                "type": "text", "text": "[Show your licence](present?type=dog-licence&claims=breed,keeper)\"""";
         String credential = """
                 "type": "textfield", "key": "licence", "label": "Licence", "properties": {"privacy": "public", "lookup": "credential:dog-licence", "prefill": "breed"}""";
         return ModelFiles.of(Map.of(
@@ -122,7 +124,7 @@ public final class DogPack {
                 "apply.form", form("apply", "", FIELDS),
                 "change.form", form("change", "", List.of(CHIP, SUSPENDED)),
                 "confirm.form", form("confirm", "", List.of(field("checkbox", "agreed", true))),
-                "visit.form", form("visit", "", List.of(credential, field("textfield", "breed", true))),
+                "visit.form", form("visit", "", List.of(link, credential, field("textfield", "breed", true))),
                 "admit.form",
                         form(
                                 "admit",

@@ -129,7 +129,7 @@ class WalletIT {
         String shown = answer(card, checker);
         screens.check(card.page(), "wallet", "en");
 
-        assertThat(check(checker, shown)).containsText(Pattern.compile("Valid as of .*Beagle"));
+        assertThat(check(checker, shown)).containsText(Pattern.compile("Valid as of .*issued by Chancery.*Beagle"));
         assertThat(checker.content()).doesNotContain(DogPack.KEEPER);
         screens.check(checker, "checker", "en");
         assertThat(check(checker, shown)).containsText("made for another request");
@@ -256,7 +256,8 @@ class WalletIT {
     @Test
     void formTakesACredentialFromTheWallet() {
         String code = DogPack.issueLicence(engine, founder, chip);
-        Page page = openAsFounder("present?type=dog-licence&claims=breed,keeper", "en");
+        Page page = openAsFounder("apply/form/park", "en");
+        page.getByText("Show your licence").click();
         page.locator("chancery-qr svg").waitFor();
         screens.check(page, "present", "en");
         page.getByText("Use my wallet here").click();
@@ -267,9 +268,11 @@ class WalletIT {
         page.getByText("Agree and share").click();
 
         assertThat(page.locator(".notice")).containsText("We have accepted your credential");
-        page.navigate("apply/form/park");
+        assertThat(page).hasURL(Pattern.compile("/present$"));
+        screens.check(page, "present-accepted", "en");
+        page.getByText("Go back to your form").click();
         assertThat(page.getByLabel("breed")).hasValue("Beagle");
-        assertThat(page.getByLabel("Licence")).hasValue("self");
+        assertThat(page.getByLabel("Licence")).hasValue("Chancery");
     }
 
     @Test

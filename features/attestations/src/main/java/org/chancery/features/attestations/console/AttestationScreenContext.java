@@ -17,6 +17,7 @@ import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.token.Credential;
+import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.springframework.stereotype.Component;
@@ -64,6 +65,13 @@ record AttestationScreenContext(
                 ? models.get(definitionId, locale)
                         .getOrDefault("party." + signer, messages.getTranslation("signing.applicant", locale))
                 : models.partyName(definitionId, signer, locale);
+    }
+
+    /** @param name as in the trust register */
+    String issuerName(String name, Locale locale) {
+        return name.equals(TrustedIssuer.SELF)
+                ? messages.getTranslation("product.name", locale)
+                : messages.find("org." + name, locale).orElse(name);
     }
 
     String sealName(String alias, Locale locale) {

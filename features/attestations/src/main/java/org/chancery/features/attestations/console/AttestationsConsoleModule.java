@@ -1,6 +1,7 @@
 package org.chancery.features.attestations.console;
 
 import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.UI;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,7 +74,8 @@ record AttestationsConsoleModule(AttestationScreenContext context, PasskeyServic
                 .filter(name -> name.startsWith(PresentationService.LOOKUP))
                 .flatMap(name ->
                         context.presentations().findUnused(user, name.substring(PresentationService.LOOKUP.length())))
-                .map(presented -> new Suggestion(presented.issuer(), "", presented.claims()))
+                .map(presented -> new Suggestion(
+                        context.issuerName(presented.issuer(), UI.getCurrent().getLocale()), "", presented.claims()))
                 .stream()
                 .toList();
     }

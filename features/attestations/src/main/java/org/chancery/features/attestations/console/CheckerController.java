@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.chancery.console.portal.PortalModule;
 import org.chancery.console.portal.PortalRenderer;
 import org.chancery.console.security.ContentSecurityPolicyFilter;
+import org.chancery.engine.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.TrustedIssuer;
@@ -26,6 +27,7 @@ import org.chancery.ledger.Sha256;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,11 +51,13 @@ class CheckerController implements PortalModule {
     private static final Duration CACHE_TIME = Duration.ofSeconds(10);
 
     private final AttestationScreenContext context;
+    private final PortalRenderer portal;
     private final LoadingCache<Locale, String> pages =
             Caffeine.newBuilder().expireAfterWrite(CACHE_TIME).build(this::render);
 
-    CheckerController(AttestationScreenContext context) {
+    CheckerController(AttestationScreenContext context, PortalRenderer portal) {
         this.context = context;
+        this.portal = portal;
     }
 
     private static String read(String name) {
@@ -85,6 +89,14 @@ class CheckerController implements PortalModule {
         return response.body(pages.get(locale));
     }
 
+    /** Explains the failure on a page, because the default is JSON. */
+    @ExceptionHandler
+    ResponseEntity<String> showError(EngineException error, HttpServletRequest request) {
+        return portal.render(request, page -> {
+            throw error;
+        });
+    }
+
     private String render(Locale locale) {
         context.requireCurrent();
         CredentialService credentials = context.credentials();
@@ -95,7 +107,7 @@ class CheckerController implements PortalModule {
         data.put(
                 "issuers",
                 context.presentations().listIssuers().stream()
-                        .map(CheckerController::toJson)
+                        .map(issuer -> toJson(issuer, locale))
                         .toList());
         data.put(
                 "lists",
@@ -117,8 +129,10 @@ class CheckerController implements PortalModule {
                         SCRIPT);
     }
 
-    private static Map<String, Object> toJson(TrustedIssuer issuer) {
+    private Map<String, Object> toJson(TrustedIssuer issuer, Locale locale) {
         return Map.of(
+                "title",
+                context.issuerName(issuer.name(), locale),
                 "name",
                 issuer.name(),
                 "url",

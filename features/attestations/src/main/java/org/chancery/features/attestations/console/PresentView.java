@@ -1,6 +1,7 @@
 package org.chancery.features.attestations.console;
 
 import com.vaadin.flow.component.HtmlContainer;
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -10,8 +11,10 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.Location;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
+import com.vaadin.flow.server.VaadinSession;
 import jakarta.annotation.security.PermitAll;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -33,9 +36,8 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
 
     static final String SCHEME = "openid4vp://?";
 
-    /** Also removes it from the browser's history. */
-    private static final String TAKE_FRAGMENT =
-            "const fragment = location.hash.slice(1); history.replaceState(history.state, '', location.pathname); return fragment;";
+    /** The session's attribute with the path of the form that asked for the credential. */
+    private static final String FORM_PATH = PresentView.class.getName();
 
     private final transient AttestationScreenContext context;
 
@@ -53,16 +55,22 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
         if (type.isPresent()) {
             List<String> claims = List.copyOf(new TreeSet<>(
                     TrustedIssuer.split(query.getSingleParameter("claims").orElse(""))));
+            Location previous = event.getUI().getActiveViewLocation();
+            if (!previous.getPath().isEmpty() && !previous.getPath().equals(PresentationService.PAGE)) {
+                VaadinSession.getCurrent().setAttribute(FORM_PATH, previous.getPathWithQueryParameters());
+            }
             Div content = new Div();
             add(content);
             context.errors().reportIn(content, () -> showRequest(content, type.get(), claims));
             event.getUI().getPage().addJavaScript(WalletView.SCRIPT);
         } else {
-            event.getUI().getPage().executeJs(TAKE_FRAGMENT).then(String.class, this::showResult);
+            event.getUI().getPage().executeJs("return location.hash.slice(1)").then(String.class, this::showResult);
         }
     }
 
     private void showResult(String fragment) {
+        // Keeps the credential out of the address bar and the history.
+        UI.getCurrent().getPage().getHistory().replaceState(null, PresentationService.PAGE);
         QueryParameters answer = QueryParameters.fromString(fragment);
         try {
             context.presentations()
@@ -75,6 +83,9 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
         } catch (EngineException refusal) {
             add(MessageBanner.problem(t("present.refused"), context.errors().text(refusal, getLocale())));
         }
+        if (VaadinSession.getCurrent().getAttribute(FORM_PATH) instanceof String path) {
+            add(new Paragraph(new Anchor(path, t("present.back"))));
+        }
     }
 
     private void showRequest(Div content, String type, List<String> claims) {
@@ -83,14 +94,15 @@ public class PresentView extends AbstractConsoleView implements BeforeEnterObser
                 "/" + WalletView.ROUTE + "?request=" + URLEncoder.encode(request.toQuery(), StandardCharsets.UTF_8);
         UnorderedList wallets = new UnorderedList();
         for (TrustedIssuer issuer : context.presentations().listIssuers()) {
+            boolean own = issuer.name().equals(TrustedIssuer.SELF);
             if (issuer.url().matches("https?://.*")
+                    && (own || !issuer.url().equals(context.office().url()))
                     && issuer.mayIssue(request.vct(), context.office().clock().instant())) {
-                boolean own = issuer.name().equals(TrustedIssuer.SELF);
                 Anchor link = new Anchor(
                         own ? walletPath.substring(1) : issuer.url() + walletPath,
                         own
                                 ? t("present.own-wallet")
-                                : t("present.other-wallet", Widgets.departmentName(this, issuer.name())));
+                                : t("present.other-wallet", context.issuerName(issuer.name(), getLocale())));
                 link.setRouterIgnore(true);
                 wallets.add(new ListItem(link));
             }

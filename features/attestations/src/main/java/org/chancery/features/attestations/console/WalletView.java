@@ -8,6 +8,7 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor;
@@ -60,7 +61,7 @@ public class WalletView extends AbstractConsoleView implements BeforeEnterObserv
                                 "vct",
                                 Credential.toVct(own.document().type()),
                                 "subject",
-                                own.caseTitle(),
+                                describe(user, own.document().code()),
                                 "issued",
                                 t("wallet.issued", own.document().issuedOn().toString()),
                                 "valid",
@@ -73,5 +74,14 @@ public class WalletView extends AbstractConsoleView implements BeforeEnterObserv
         removeAll();
         add(new H1(t("wallet.title")), wallet);
         event.getUI().getPage().addJavaScript(SCRIPT);
+    }
+
+    /** Returns the document's first values, such as its number and name, which tell it from others of its type. */
+    private String describe(Actor holder, String code) {
+        return context.documents().get(holder, code).fields().stream()
+                .limit(2)
+                .flatMap(field -> field.value().stream())
+                .map(Object::toString)
+                .collect(Collectors.joining(" · "));
     }
 }
