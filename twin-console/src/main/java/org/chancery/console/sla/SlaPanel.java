@@ -10,6 +10,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
@@ -95,7 +96,12 @@ public class SlaPanel extends Section {
         SlaFormatter formatter = context.formatter(getLocale());
         Optional<WaitState> waitState =
                 number.isEmpty() ? Optional.empty() : context.slaService().waitState(CurrentUser.actor(), number);
-        ownDeadline = waitState.filter(WaitState::mine).flatMap(WaitState::due).isPresent();
+        ownDeadline = waitState
+                .filter(waiting -> waiting.mine()
+                        && Set.of(WaitState.Reason.APPLICANT, WaitState.Reason.PARTY)
+                                .contains(waiting.reason()))
+                .flatMap(WaitState::due)
+                .isPresent();
         onTimeText = waitState
                 .filter(waiting ->
                         status.filter(known -> known.state() == State.ON_TIME).isPresent())
