@@ -1,10 +1,10 @@
-/* The page of CheckerController. It needs the network only to ask for a newer status list. */
+/* The page of CheckerController. It needs the network only to ask for a newer status list or a missing key. */
 import { decodeJwt } from 'jose';
 import decodeQR from 'qr/decode.js';
 import { verifyCredential } from './credentials.js';
 import { createWords, h, notice } from './dom.js';
 import { Joiner } from './frames.js';
-import { PREFIX, verifyPredicate } from './predicates.js';
+import { BBS_CURVE, PREFIX, verifyPredicate } from './predicates.js';
 import { MAX_AGE, Refusal } from './trust.js';
 
 const FETCH_MILLIS = 3000;
@@ -13,7 +13,17 @@ const SCAN_MILLIS = 100;
 const data = JSON.parse(document.getElementById('data').textContent);
 const words = createWords(data);
 const { t } = words;
-data.issuers.find(({ name }) => name === 'self').keys.push(data.bbsKey);
+const office = data.issuers.find(({ name }) => name === 'self');
+
+/** Adds the office's BBS key. A page lacks it if the node had only just started. */
+async function loadBbsKey() {
+  try {
+    data.bbsKey ??= (await (await fetch(data.keysPath)).json()).keys.find(({ crv }) => crv === BBS_CURVE);
+  } catch {
+    throw new Refusal('status-unknown');
+  }
+  if (!office.keys.includes(data.bbsKey)) office.keys.push(data.bbsKey);
+}
 
 const code = h('p', { className: 'challenge', translate: false });
 const result = h('div', { className: 'result', tabIndex: -1 });
@@ -43,6 +53,7 @@ async function describe(text) {
   if (now > data.created + MAX_AGE) throw new Refusal('old-page');
   const source = ({ issuer, vct }) => h('p', {}, t('checker.issuer', words.title(vct), issuer.title, new URL(issuer.url).host));
   if (text.startsWith(PREFIX)) {
+    await loadBbsKey();
     const proof = await verifyPredicate(text, data.issuers, challenge, now);
     return notice('done', t('checker.proven', words.predicate(proof.vct, proof.name), proof.day), source(proof), h('p', {}, t('checker.proven.text')));
   }

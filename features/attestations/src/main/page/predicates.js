@@ -4,6 +4,7 @@ import { base64url } from 'jose';
 import { CIPHERSUITE, utf8 } from './encoding.js';
 import { Refusal, check, findIssuer, mayIssue } from './trust.js';
 
+export const BBS_CURVE = 'BLS12381G2';
 export const PREFIX = 'bbs.';
 
 const TRUE = '=true';
@@ -31,7 +32,7 @@ export async function verifyPredicate(text, issuers, challenge, now) {
   const { header, index, name, proof } = JSON.parse(new TextDecoder().decode(base64url.decode(text.slice(PREFIX.length))));
   const { iss, vct, day, exp } = JSON.parse(header);
   const issuer = findIssuer(issuers, iss);
-  for (const key of issuer.keys.filter(({ crv }) => crv === 'BLS12381G2')) {
+  for (const key of issuer.keys.filter(({ crv }) => crv === BBS_CURVE)) {
     const valid = await verifyProof({
       publicKey: base64url.decode(key.x),
       proof: base64url.decode(proof),

@@ -223,6 +223,16 @@ class WalletIT {
         card.getByLabel("over18").check();
         assertThat(card.getByLabel("over65")).hasCount(0);
         Page checker = openChecker("en");
+        checker.route(
+                "**/check/credential",
+                route -> { // as from a node that has just started
+                    APIResponse response = route.fetch();
+                    route.fulfill(new Route.FulfillOptions()
+                            .setResponse(response)
+                            .setBody(response.text().replaceFirst("\"bbsKey\":\\{[^}]*},", "")));
+                });
+        checker.reload();
+        assertThat(checker.locator("#data").textContent()).doesNotContain("bbsKey");
 
         String first = answer(card, checker);
         String claimedFalsely = encode(((ObjectNode) decode(first)).put("name", "over65"));

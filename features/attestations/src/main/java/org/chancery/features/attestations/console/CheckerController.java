@@ -50,9 +50,12 @@ class CheckerController implements PortalModule {
     /** Anyone can ask for the page, and it signs every status list. An online checker asks for a newer list anyway. */
     private static final Duration CACHE_TIME = Duration.ofSeconds(10);
 
+    /** @param withBbsKey if false, the script fetches that key, so that the page need not wait for it */
+    private record Variant(Locale locale, boolean withBbsKey) {}
+
     private final AttestationScreenContext context;
     private final PortalRenderer portal;
-    private final LoadingCache<Locale, String> pages =
+    private final LoadingCache<Variant, String> pages =
             Caffeine.newBuilder().expireAfterWrite(CACHE_TIME).build(this::render);
 
     CheckerController(AttestationScreenContext context, PortalRenderer portal) {
@@ -83,10 +86,12 @@ class CheckerController implements PortalModule {
         ResponseEntity.BodyBuilder response =
                 ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8));
         Locale locale = PortalRenderer.locale(request);
-        if (request.getParameter("save") != null) {
+        boolean save = request.getParameter("save") != null;
+        if (save) {
             response.header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=checker.html");
         }
-        return response.body(pages.get(locale));
+        return response.body(
+                pages.get(new Variant(locale, save || context.office().bbs().isReady())));
     }
 
     /** Explains the failure on a page, because the default is JSON. */
@@ -97,13 +102,17 @@ class CheckerController implements PortalModule {
         });
     }
 
-    private String render(Locale locale) {
+    private String render(Variant variant) {
+        Locale locale = variant.locale();
         context.requireCurrent();
         CredentialService credentials = context.credentials();
         Map<String, Object> data = new TreeMap<>(context.scriptTexts(locale));
         data.put("created", context.office().clock().instant().getEpochSecond());
         data.put("url", context.office().url() + "/" + PATH);
-        data.put("bbsKey", context.office().bbs().publicKey());
+        data.put("keysPath", ".." + CredentialService.PATH + "/keys");
+        if (variant.withBbsKey()) {
+            data.put("bbsKey", context.office().bbs().publicKey());
+        }
         data.put(
                 "issuers",
                 context.presentations().listIssuers().stream()

@@ -45,6 +45,11 @@ public final class BbsSigner {
         return Map.of("kty", "OKP", "crv", "BLS12381G2", "x", publicKey);
     }
 
+    /** Returns whether {@link #publicKey} answers at once. Its first call can take a minute on a busy machine. */
+    public boolean isReady() {
+        return publicKey != null;
+    }
+
     /**
      * Returns the signature in base64url.
      *
