@@ -57,23 +57,29 @@ record DefaultCredentialService(
 
     @Override
     public Offer offer(Actor holder, String documentCode) {
-        Claims claims = requireValid(holder.personId(), documentCode);
+        IssuedDocumentService.Reference reference =
+                context.documents().getReference(AttestationContext.citizen(holder.personId()), documentCode);
+        requireValid(reference.document());
         Office office = context.office();
         return new Offer(
                 office.url(),
-                claims.document().type(),
+                reference.document().type(),
                 office.tokens()
                         .write(
-                                new OfferCode(random(), holder.personId(), documentCode, claims.entry()),
+                                new OfferCode(random(), holder.personId(), documentCode, reference.entry()),
                                 TOKEN_LIFETIME));
     }
 
     private Claims requireValid(String holder, String documentCode) {
         Claims claims = context.documents().getClaims(AttestationContext.citizen(holder), documentCode);
-        if (claims.document().validity() != IssuedDocumentService.Validity.VALID) {
+        requireValid(claims.document());
+        return claims;
+    }
+
+    private static void requireValid(IssuedDocumentService.IssuedDocument document) {
+        if (document.validity() != IssuedDocumentService.Validity.VALID) {
             throw new EngineException.NotPermitted("credential.not-valid", Map.of());
         }
-        return claims;
     }
 
     private static String random() {

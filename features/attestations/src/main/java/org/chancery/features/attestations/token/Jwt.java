@@ -1,6 +1,8 @@
 package org.chancery.features.attestations.token;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -13,6 +15,10 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.util.Base64URL;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.X509EncodedKeySpec;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +43,10 @@ public record Jwt(JWSObject jws, JsonNode header, JsonNode claims) {
     public static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+
+    /** Bouncy Castle keeps precomputed multiples in a key that is used repeatedly. */
+    private static final LoadingCache<ECKey, ECPublicKey> ISSUER_KEYS =
+            Caffeine.newBuilder().maximumSize(256).build(Jwt::toPublicKey);
 
     /** @param types the accepted values of the header {@code typ} */
     public static Jwt parse(String text, String... types) {
@@ -119,6 +129,25 @@ public record Jwt(JWSObject jws, JsonNode header, JsonNode claims) {
     }
 
     public boolean isSignedBy(ECKey key) {
+        return verify(toPublicKey(key));
+    }
+
+    /** Like {@link #isSignedBy}, but faster for a key that signs many tokens. */
+    boolean isSignedByIssuer(ECKey key) {
+        return verify(ISSUER_KEYS.get(key));
+    }
+
+    /** A key that names its curve shares the tables of the curve's base point. */
+    private static ECPublicKey toPublicKey(ECKey key) {
+        try {
+            return (ECPublicKey) KeyFactory.getInstance("EC", BouncyCastle.PROVIDER)
+                    .generatePublic(new X509EncodedKeySpec(key.toECPublicKey().getEncoded()));
+        } catch (JOSEException | GeneralSecurityException e) {
+            throw Refusal.MALFORMED.exception();
+        }
+    }
+
+    private boolean verify(ECPublicKey key) {
         try {
             ECDSAVerifier verifier = new ECDSAVerifier(key);
             verifier.getJCAContext().setProvider(BouncyCastle.PROVIDER); // over three times as fast as the JDK

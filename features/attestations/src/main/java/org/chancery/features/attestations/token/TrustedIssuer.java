@@ -83,7 +83,7 @@ public record TrustedIssuer(
         Refusal.SIGNATURE.unless(keys.path("keys")
                 .valueStream()
                 .flatMap(jwk -> Jwt.parseKey(jwk).stream())
-                .anyMatch(token::isSignedBy));
+                .anyMatch(token::isSignedByIssuer));
     }
 
     public boolean mayIssue(String vct, Instant at) {

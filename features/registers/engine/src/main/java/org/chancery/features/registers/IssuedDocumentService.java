@@ -47,6 +47,14 @@ public interface IssuedDocumentService {
     @Permission(OBJECT)
     Claims getClaims(Actor holder, String code);
 
+    /**
+     * Returns the user's own document without its fields, so nothing is decrypted.
+     *
+     * @throws EngineException.NotFound unless the user is the document's holder
+     */
+    @Permission(OBJECT)
+    Reference getReference(Actor holder, String code);
+
     /** Returns the types that the deployed registers declare. */
     @Permission(PUBLIC)
     List<DeclaredType> listTypes();
@@ -63,21 +71,19 @@ public interface IssuedDocumentService {
     @Permission(NODE)
     Changes changes(Map<String, String> after);
 
+    /** @param entry the hash of its register and key */
+    record Reference(IssuedDocument document, String entry) {}
+
     /**
-     * @param entry the hash of its register and key
      * @param lastDay empty if it does not expire
      * @param predicates the result of each of its type's predicates today
      */
-    record Claims(
-            IssuedDocument document,
-            String entry,
-            Optional<LocalDate> lastDay,
-            SortedMap<String, Boolean> predicates) {}
+    record Claims(IssuedDocument document, Optional<LocalDate> lastDay, SortedMap<String, Boolean> predicates) {}
 
     /** @param definitionId the latest version of the owning service, whose texts word it */
     record DeclaredType(RegisterDeclaration.DocumentType type, String definitionId) {}
 
-    /** @param entries as in {@link Claims#entry}; empty once the caller has seen every write */
+    /** @param entries as in {@link Reference#entry}; empty once the caller has seen every write */
     record Changes(List<String> entries, Map<String, String> position) {}
 
     enum Validity {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
@@ -87,13 +88,29 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
 
     @Override
     public Claims getClaims(Actor holder, String code) {
+        return readOwn(
+                holder,
+                code,
+                (connection, stored) -> toClaims(
+                        stored, toDocument(connection, stored, stored.type().fields())));
+    }
+
+    @Override
+    public Reference getReference(Actor holder, String code) {
+        return readOwn(
+                holder,
+                code,
+                (connection, stored) -> new Reference(
+                        toDocument(connection, stored, List.of()),
+                        EntryVersion.keyHash(stored.register(), stored.key())));
+    }
+
+    private <T> T readOwn(Actor holder, String code, BiFunction<Connection, Stored, T> reader) {
         return context.transactions()
                 .run(connection -> new IssuedDocumentRepository(connection)
                         .find(code)
                         .filter(stored -> isHolder(connection, holder, stored))
-                        .map(stored -> toClaims(
-                                stored,
-                                toDocument(connection, stored, stored.type().fields()))))
+                        .map(stored -> reader.apply(connection, stored)))
                 .orElseThrow(() -> new EngineException.NotFound("document", ""));
     }
 
@@ -107,7 +124,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         stored.type()
                 .predicates()
                 .forEach((name, condition) -> predicates.put(name, EntryFactory.holds(condition, scope)));
-        return new Claims(document, EntryVersion.keyHash(stored.register(), stored.key()), lastDay, predicates);
+        return new Claims(document, lastDay, predicates);
     }
 
     @Override
@@ -136,7 +153,8 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                                 stored -> validity(
                                         new EntryRepository(connection, stored.register()),
                                         stored,
-                                        issuedVersion(connection, stored)))));
+                                        issuedVersion(connection, stored),
+                                        true))));
     }
 
     @Override
@@ -217,14 +235,15 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
     private IssuedDocument toDocument(Connection connection, Stored stored, List<String> fields) {
         RegisterDeclaration declaration = declared(connection, stored).declaration();
         EntryRepository entries = new EntryRepository(connection, stored.register());
-        EntryVersion entry = issuedVersion(connection, stored);
+        EntryVersion latest = entries.findLatest(stored.key()).orElseThrow();
+        EntryVersion entry = latest.version() == stored.version() ? latest : issuedVersion(connection, stored);
         return new IssuedDocument(
                 stored.code(),
                 stored.type().name(),
                 stored.definitionId(),
                 declaration.custodian(),
                 stored.issuedOn(),
-                validity(entries, stored, entry),
+                validity(entries, stored, entry, latest.version() > entry.version()),
                 fields.stream()
                         .filter(key -> entry.values().containsKey(key)
                                 || entry.personal().containsKey(key))
@@ -233,14 +252,15 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                         .toList());
     }
 
-    private Validity validity(EntryRepository entries, Stored stored, EntryVersion issued) {
+    /** @param changed whether the entry has a later version */
+    private Validity validity(EntryRepository entries, Stored stored, EntryVersion issued, boolean changed) {
         LocalDate today = today();
         if (today.isBefore(issued.validFrom())) {
             return Validity.NOT_YET_VALID;
         }
         EntryVersion current =
-                entries.find(stored.key(), today, Optional.empty()).orElseThrow();
-        if (entries.wasClosed(stored.key(), issued.version(), current.version())) {
+                changed ? entries.find(stored.key(), today, Optional.empty()).orElseThrow() : issued;
+        if (changed ? entries.wasClosed(stored.key(), issued.version(), current.version()) : issued.closed()) {
             return Validity.REVOKED;
         }
         if (stored.type().fields().stream().anyMatch(field -> differs(field, issued, current))) {
