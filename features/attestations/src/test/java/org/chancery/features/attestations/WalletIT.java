@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.dossier.DossierVerifier;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.testkit.Requires;
@@ -63,11 +65,9 @@ class WalletIT {
         ConsoleFixture.awaitWritable(engine);
         AccountStore accounts = console.bean(AccountStore.class);
         founder = accounts.findByUsername("founder").orElseThrow().actor();
-        engine.models()
-                .deploy(
-                        accounts.findByUsername("analyst").orElseThrow().actor(),
-                        "dog",
-                        DogPack.files().resources());
+        var files = new HashMap<>(DogPack.files().resources());
+        files.put("export_en.properties", "endorsing.f1=Ask two of these offices.".getBytes(UTF_8));
+        engine.models().deploy(accounts.findByUsername("analyst").orElseThrow().actor(), "dog", files);
     }
 
     @AfterAll
@@ -283,6 +283,17 @@ class WalletIT {
         page.getByText("Go back to your form").click();
         assertThat(page.getByLabel("breed")).hasValue("Beagle");
         assertThat(page.getByLabel("Licence")).hasValue("Chancery");
+    }
+
+    @Test
+    void casePageAsksTheApplicantToRequestEndorsements() {
+        String number = DogPack.start(engine, founder, "export", Map.of("chip", Sha256.base64Url(chip)));
+
+        Page page = openAsFounder("case/" + number, "en");
+
+        assertThat(page.locator(".endorsements")).containsText("Ask two of these offices.");
+        assertThat(page.getByText("We will tell you if we need anything")).hasCount(0);
+        screens.check(page, "endorsements", "en");
     }
 
     @Test

@@ -13,7 +13,6 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.engine.Actor;
 import org.chancery.features.attestations.CredentialService;
-import org.chancery.features.attestations.EndorsementService;
 import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;
 import org.springframework.context.annotation.Bean;
@@ -51,10 +50,7 @@ record AttestationsConsoleModule(AttestationScreenContext context, PasskeyServic
 
     @Override
     public List<CasePanel> casePanels() {
-        return List.of(
-                new SigningPanel(context, passkeys),
-                new EndorsementPanel(context.engine().service(EndorsementService.class)),
-                new DossierPanel());
+        return List.of(new SigningPanel(context, passkeys), new EndorsementPanel(context), new DossierPanel());
     }
 
     @Override
