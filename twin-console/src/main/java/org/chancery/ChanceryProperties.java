@@ -1,6 +1,7 @@
 package org.chancery;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,7 @@ import org.springframework.util.unit.DataSize;
  * @param database the engine database
  * @param anonymousRateLimit per-address rate limit for anonymous receipt requests
  * @param filingsPerHour applications that one account may submit per hour to each shard; the demo profile raises it
+ * @param archiveAfter how long a closed case stays in the database before it is archived
  * @param signatures signature algorithms in addition to Ed25519
  * @param keystore the secret that unlocks the node's keys
  * @param backup the encryption of backups
@@ -45,6 +47,7 @@ public record ChanceryProperties(
         @DefaultValue Database database,
         @DefaultValue AnonymousRateLimit anonymousRateLimit,
         @DefaultValue("10") int filingsPerHour,
+        @DefaultValue("10m") Duration archiveAfter,
         @DefaultValue Signatures signatures,
         @DefaultValue Keystore keystore,
         @DefaultValue Backup backup,
@@ -55,6 +58,9 @@ public record ChanceryProperties(
         @DefaultValue("false") boolean directDeployment) {
 
     public ChanceryProperties {
+        if (archiveAfter.isNegative()) {
+            throw new IllegalArgumentException("chancery.archive-after must not be negative");
+        }
         if (filingsPerHour < 1) {
             throw new IllegalArgumentException("chancery.filings-per-hour must be 1 or more");
         }

@@ -229,6 +229,7 @@ class NodeConfiguration {
                         "engine-1", database(properties), clock, services, StandardFieldChecks.all(clock, legal), true)
                 .withDataDirectory(properties.data().resolve("engine"))
                 .withFilingsPerHour(properties.filingsPerHour())
+                .withArchiveDelay(properties.archiveAfter())
                 .withDirectDeployment(properties.directDeployment());
     }
 

@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.chancery.ledger.proof.NodeSigningKey;
  * @param directDeployment whether a single analyst may deploy without an approved {@linkplain ReleaseService release}
  * @param timers background task intervals
  * @param filingsPerHour applications that one account may submit to each shard
+ * @param archiveDelay the time after which an ended case leaves the database; empty if it stays
  */
 public record EngineConfig(
         String nodeId,
@@ -43,7 +45,8 @@ public record EngineConfig(
         DocumentPolicy documents,
         boolean directDeployment,
         TimerSettings timers,
-        int filingsPerHour) {
+        int filingsPerHour,
+        Optional<Duration> archiveDelay) {
 
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 10_000;
 
@@ -53,7 +56,7 @@ public record EngineConfig(
         channels = List.copyOf(channels);
     }
 
-    /** Creates a configuration with unsigned records, direct deployment and no limit on filings. */
+    /** Creates a configuration with unsigned records, direct deployment, no limit on filings and no archiving. */
     public EngineConfig(
             String nodeId,
             Database database,
@@ -75,7 +78,8 @@ public record EngineConfig(
                 DocumentPolicy.DEFAULT,
                 true,
                 TimerSettings.DEFAULT,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                Optional.empty());
     }
 
     /** Returns a copy that signs its records with this key. */
@@ -123,6 +127,11 @@ public record EngineConfig(
         return with(copy -> copy.filingsPerHour = limit);
     }
 
+    /** Returns a copy that archives cases this long after their end. */
+    public EngineConfig withArchiveDelay(Duration delay) {
+        return with(copy -> copy.archiveDelay = Optional.of(delay));
+    }
+
     /** Returns the configuration for a shard's engine. Each additional shard has its own directory or schema. */
     public EngineConfig forShard(String name) {
         if (!name.matches(ShardRegistry.NAME_PATTERN)) {
@@ -159,7 +168,8 @@ public record EngineConfig(
                 copy.documents,
                 copy.directDeployment,
                 copy.timers,
-                copy.filingsPerHour);
+                copy.filingsPerHour,
+                copy.archiveDelay);
     }
 
     /** The settings that a copy can change. */
@@ -174,6 +184,7 @@ public record EngineConfig(
         boolean directDeployment = directDeployment();
         TimerSettings timers = timers();
         int filingsPerHour = filingsPerHour();
+        Optional<Duration> archiveDelay = archiveDelay();
     }
 
     /** Returns the office's business calendar; empty if no service starts legal clocks. */

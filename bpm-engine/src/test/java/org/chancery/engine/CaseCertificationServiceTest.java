@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
 import static org.chancery.engine.LicenceNodeFixture.submit;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ import org.chancery.engine.EngineException.AlreadyDone;
 import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CheckerFailure;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CaseCertificationServiceTest {
 
     private static final String REASON = "登记决定已在纸质案卷中作出";
-    private static final Actor SECOND_ADMIN = UngatedEngineFixture.person("p-admin-2", "it", Role.ADMINISTRATOR);
+    private static final Actor SECOND_ADMIN = CaseServicesFixture.person("p-admin-2", "it", Role.ADMINISTRATOR);
 
     @TempDir
     private Path directory;

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.value.CaseValueCodec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +39,7 @@ class CaseValuesRestTest {
     @AfterAll
     static void databaseEqualsTheLedger() throws Exception {
         try (OfficeFixture closing = office) {
-            assertThat(closing.node.audit(UngatedEngineFixture.AUDITOR).differences())
+            assertThat(closing.node.audit(CaseServicesFixture.AUDITOR).differences())
                     .isEmpty();
         }
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.gate.PersonalValue;
@@ -164,7 +164,7 @@ class ComputedValuesTest {
         String filed = office.start("shown", Map.of("price", 1, "income", "10.10"));
         Actor auditor = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
-        assertThat(List.of(UngatedEngineFixture.FOUNDER, auditor))
+        assertThat(List.of(CaseServicesFixture.FOUNDER, auditor))
                 .map(reader -> office.node
                         .cases()
                         .view(reader, filed)

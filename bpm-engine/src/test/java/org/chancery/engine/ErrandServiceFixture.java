@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
@@ -63,7 +63,7 @@ public final class ErrandServiceFixture {
     public static ServiceBundle bundle() {
         return new ServiceBundle(
                 "errand",
-                UngatedEngineFixture.files("errand.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE),
+                CaseServicesFixture.files("errand.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE),
                 Map.of("withdraw", context -> context.setStatus(Status.WITHDRAWN)));
     }
 
@@ -85,7 +85,7 @@ public final class ErrandServiceFixture {
     public static String submit(Engine engine, String timeLimit) {
         return engine.cases()
                 .start(
-                        UngatedEngineFixture.FOUNDER,
+                        CaseServicesFixture.FOUNDER,
                         "errand",
                         Map.of("company", "天山乳业", "citizen", "650102199003074516", "patience", timeLimit),
                         "key " + engine.ledger().head().size());
@@ -93,7 +93,7 @@ public final class ErrandServiceFixture {
 
     /** Returns the id of the registrar's task in the case. */
     public static String task(Engine engine, String number) {
-        return engine.tasks().inbox(UngatedEngineFixture.AMR_LI).stream()
+        return engine.tasks().inbox(CaseServicesFixture.AMR_LI).stream()
                 .filter(task -> task.caseNumber().equals(number))
                 .map(UserTaskService.Task::id)
                 .findFirst()

@@ -7,10 +7,10 @@ import static org.chancery.engine.OrganisationFixture.CASHIER;
 import static org.chancery.engine.OrganisationFixture.CHIEF;
 import static org.chancery.engine.OrganisationFixture.COUNTER;
 import static org.chancery.engine.OrganisationFixture.SUPERUSER;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

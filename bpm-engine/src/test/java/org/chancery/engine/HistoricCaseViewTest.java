@@ -2,11 +2,11 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -16,8 +16,8 @@ import java.util.Map;
 import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.CaseService.View;
 import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -144,7 +144,7 @@ class HistoricCaseViewTest {
     void everyKindOfWaitStateIsReconstructed() {
         ServiceBundle service = new ServiceBundle(
                 "waiting",
-                UngatedEngineFixture.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE),
+                CaseServicesFixture.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE),
                 Map.of());
         EngineConfig config = new EngineConfig(
                 "engine-1",

@@ -1,6 +1,6 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.InboxService.Filter;
 import org.chancery.engine.InboxService.Row;
 import org.chancery.engine.InboxService.Sort;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 
 /** A service for inbox tests: one task for the registry, then one for the tax office. */
 final class InboxPermitFixture {
@@ -63,7 +63,7 @@ final class InboxPermitFixture {
     private InboxPermitFixture() {}
 
     static Map<String, byte[]> files(String columns) {
-        return UngatedEngineFixture.files(
+        return CaseServicesFixture.files(
                 "permit.bpmn", BPMN.formatted(columns), "apply.form", APPLY, "check.form", CHECK, "tax.form", TAX);
     }
 

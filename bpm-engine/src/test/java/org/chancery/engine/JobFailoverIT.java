@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -32,7 +32,7 @@ import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
@@ -98,7 +98,7 @@ class JobFailoverIT extends ThreeNodeFixture {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         ServiceBundle bundle = new ServiceBundle(
                 "later",
-                UngatedEngineFixture.files(
+                CaseServicesFixture.files(
                         "job.bpmn", BPMN.formatted("job", JOB),
                         "timer.bpmn", BPMN.formatted("timer", TIMER),
                         "clocked.bpmn", BPMN.formatted("clocked", CLOCKED),

@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.audit.CaseProofVerifier;
 import org.chancery.audit.CaseVerdict;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -56,7 +56,7 @@ class LongRecordTest {
         InMemoryLedger ledger = new InMemoryLedger();
         ServiceBundle bundle = new ServiceBundle(
                 "census",
-                UngatedEngineFixture.files("census.bpmn", BPMN, "apply.form", APPLY),
+                CaseServicesFixture.files("census.bpmn", BPMN, "apply.form", APPLY),
                 Map.of("take", context -> context.setStatus(CaseService.Status.OPEN), "visit", context -> {}));
         EngineConfig config = new EngineConfig(
                 "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false);

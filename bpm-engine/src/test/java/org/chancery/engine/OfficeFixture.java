@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.catalina.LifecycleException;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.DatabaseFixture;
@@ -99,14 +99,14 @@ public final class OfficeFixture implements AutoCloseable {
         files.forEach((name, text) -> resources.put(name, text.getBytes(StandardCharsets.UTF_8)));
         resources.values().forEach(file -> filesByHash.put(RecordDigests.hash(file), file));
         node.service(ModelService.class)
-                .deploy(UngatedEngineFixture.ANALYST, Collections.min(files.keySet()), resources);
+                .deploy(CaseServicesFixture.ANALYST, Collections.min(files.keySet()), resources);
     }
 
     /** Submits an application and returns the case number. */
     public String start(String service, Map<String, Object> form) {
         return node.cases()
                 .start(
-                        UngatedEngineFixture.FOUNDER,
+                        CaseServicesFixture.FOUNDER,
                         service,
                         form,
                         UUID.randomUUID().toString());

@@ -7,8 +7,8 @@ import static org.chancery.engine.RelocationServiceFixture.RETRY;
 import static org.chancery.engine.RelocationServiceFixture.steps;
 import static org.chancery.engine.RelocationServiceFixture.variable;
 import static org.chancery.engine.ShardedNodeFixture.EAST;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -366,7 +366,7 @@ class OpenCaseTest {
     @Test
     void targetInAnotherPackMustBeListedInTheManifest() throws Exception {
         deploy(text -> text, "source.bpmn");
-        Map<String, byte[]> files = UngatedEngineFixture.files(
+        Map<String, byte[]> files = CaseServicesFixture.files(
                 "source.bpmn",
                 SOURCE,
                 "request.form",

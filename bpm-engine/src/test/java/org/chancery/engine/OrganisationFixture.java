@@ -2,11 +2,11 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,7 +22,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -177,7 +177,7 @@ public final class OrganisationFixture implements AutoCloseable {
                         "\\[(\\w+)=([\\w/ ]*)]",
                         "<extensionElements><camunda:properties><camunda:property name=\"$1\" value=\"$2\"/>"
                                 + "</camunda:properties></extensionElements>");
-        return UngatedEngineFixture.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return CaseServicesFixture.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     public String submit(String service) {

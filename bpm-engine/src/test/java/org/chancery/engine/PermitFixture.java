@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -119,7 +119,7 @@ public final class PermitFixture implements AutoCloseable {
         };
         ServiceBundle bundle = new ServiceBundle(
                 "permit",
-                UngatedEngineFixture.files(
+                CaseServicesFixture.files(
                         "permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
                 Map.of("promise", promise, "ask", ask));
         EngineConfig.Database database =
@@ -151,7 +151,7 @@ public final class PermitFixture implements AutoCloseable {
 
     public String submitAndGrant(Actor applicant) {
         String number = submit(applicant);
-        complete(UngatedEngineFixture.AMR_LI, number, Map.of("verdict", "grant"));
+        complete(CaseServicesFixture.AMR_LI, number, Map.of("verdict", "grant"));
         return number;
     }
 

@@ -2,10 +2,10 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,7 +25,7 @@ import org.chancery.engine.ProcessAdminService.DryRun;
 import org.chancery.engine.ProcessAdminService.Reason;
 import org.chancery.engine.ProcessAdminService.Request;
 import org.chancery.engine.ProcessAdminService.State;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.ManagementService;
@@ -37,7 +37,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
  */
 final class ProcessAdminFixture implements AutoCloseable {
 
-    static final Actor OPERATOR = UngatedEngineFixture.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
+    static final Actor OPERATOR = CaseServicesFixture.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
 
     static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -113,7 +113,7 @@ final class ProcessAdminFixture implements AutoCloseable {
     }
 
     static Map<String, byte[]> files(String bpmn) {
-        return UngatedEngineFixture.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return CaseServicesFixture.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     /** Starts the node without a job executor, so the test runs jobs itself. */

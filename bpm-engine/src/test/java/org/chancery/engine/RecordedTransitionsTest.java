@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

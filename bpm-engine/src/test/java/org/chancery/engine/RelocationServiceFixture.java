@@ -1,14 +1,14 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
@@ -72,7 +72,7 @@ public final class RelocationServiceFixture {
     private RelocationServiceFixture() {}
 
     public static Map<String, byte[]> files(String bpmn) {
-        return UngatedEngineFixture.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return CaseServicesFixture.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     /** @param welcome the handler that an arrival case runs for each message */

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Map;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 
 /**
  * Two services for statistics tests. A permit is promised in ten hours, checked within one and taxed within ten; a
@@ -61,7 +61,7 @@ public final class StatisticsModels {
     }
 
     public static Map<String, byte[]> files(String bpmn) {
-        return UngatedEngineFixture.files("permits.bpmn", bpmn, "apply.form", """
+        return CaseServicesFixture.files("permits.bpmn", bpmn, "apply.form", """
                 {"id":"apply","components":[{"type":"textfield","key":"district","properties":{"privacy":"public"}}]}""", "decide.form", """
                 {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""");
     }

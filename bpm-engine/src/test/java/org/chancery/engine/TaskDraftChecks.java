@@ -1,10 +1,10 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
-import static org.chancery.engine.cases.UngatedEngineFixture.person;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.person;
 
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.chancery.engine.InboxService.Scope;
 import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.InboxService.Value;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.persistence.Jdbc;
 import org.junit.jupiter.api.Test;
 
@@ -129,8 +129,8 @@ abstract class TaskListChecks extends AbstractInboxChecks {
 
     @Test
     void substituteSeesTheAbsentUsersTasksUntilTheEnd() {
-        Actor away = UngatedEngineFixture.person("p-away", "amr", Role.CLERK, "amr");
-        Actor deputy = UngatedEngineFixture.person("p-deputy", "amr", Role.CLERK, "amr");
+        Actor away = CaseServicesFixture.person("p-away", "amr", Role.CLERK, "amr");
+        Actor deputy = CaseServicesFixture.person("p-deputy", "amr", Role.CLERK, "amr");
         OrganisationService organisation = engine().organisation();
         organisation.enrol(List.of(away, deputy));
         engine().tasks().claim(away, InboxPermitFixture.task(engine(), away, submit("14", "held", Map.of())));
@@ -152,7 +152,7 @@ abstract class TaskListChecks extends AbstractInboxChecks {
 
     @Test
     void positionConfinesTheListToItsJurisdictions() {
-        Actor local = UngatedEngineFixture.person("p-local", "amr", Role.CLERK, "amr");
+        Actor local = CaseServicesFixture.person("p-local", "amr", Role.CLERK, "amr");
         submit("1501", "near", Map.of());
         submit("1502", "far", Map.of());
         OrganisationService organisation = engine().organisation();

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.chancery.engine.BacktestService.Request;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.shard.ShardReplica;
 
@@ -17,17 +18,18 @@ record BacktestCandidate(ShardReplica shard, String number, String rootId, Insta
                 + " order by STARTED_AT_ desc, NUMBER_ desc limit ?";
         return shards.stream()
                 .flatMap(shard -> shard
-                        .read(connection -> Jdbc.query(
-                                connection,
-                                query,
-                                row -> new BacktestCandidate(
-                                        shard,
-                                        row.getString(1),
-                                        row.getString(2),
-                                        Instant.ofEpochMilli(row.getLong(3))),
-                                request.service(),
-                                request.since(),
-                                request.maxCases()))
+                        .read(connection -> CaseArchive.of(connection)
+                                .query(projection -> Jdbc.query(
+                                        projection,
+                                        query,
+                                        row -> new BacktestCandidate(
+                                                shard,
+                                                row.getString(1),
+                                                row.getString(2),
+                                                Instant.ofEpochMilli(row.getLong(3))),
+                                        request.service(),
+                                        request.since(),
+                                        request.maxCases())))
                         .stream())
                 .sorted(Comparator.comparing(BacktestCandidate::submittedAt)
                         .thenComparing(BacktestCandidate::number)

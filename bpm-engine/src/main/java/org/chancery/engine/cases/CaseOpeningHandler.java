@@ -98,7 +98,7 @@ public final class CaseOpeningHandler implements HistoryEventHandler {
         CASES_PER_COMMAND.spend(1);
         openings.acquire(process.getKey(), 1);
         String number = numbers.next(
-                process.getKey(), candidate -> cases.findByNumber(candidate).isPresent());
+                process.getKey(), candidate -> cases.findSummary(candidate).isPresent());
         String organisation = ActorContext.current().map(Actor::organisation).orElse("");
         cases.insert(new CaseEntity(
                 number,

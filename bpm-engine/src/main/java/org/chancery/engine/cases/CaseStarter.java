@@ -225,7 +225,7 @@ public final class CaseStarter {
             CaseRepository cases = new CaseRepository(connection);
             String number = numbers.next(
                     definition.getKey(),
-                    candidate -> cases.findByNumber(candidate).isPresent());
+                    candidate -> cases.findSummary(candidate).isPresent());
             cases.insert(newEntity(
                     actor,
                     definition,

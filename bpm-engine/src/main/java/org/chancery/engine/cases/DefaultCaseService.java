@@ -96,9 +96,9 @@ public final class DefaultCaseService implements CaseService {
     public Optional<CounterFiling> findCounterFiling(Actor actor, String caseNumber) {
         return transactions.run(connection -> {
             CaseRepository cases = new CaseRepository(connection);
+            Optional<CaseEntity> found = cases.findByNumber(caseNumber);
             return cases.findFiler(caseNumber)
-                    .flatMap(clerk -> cases.findByNumber(caseNumber)
-                            .filter(caseEntity -> clerk.equals(actor.personId())
+                    .flatMap(clerk -> found.filter(caseEntity -> clerk.equals(actor.personId())
                                     || rights.baseVisibility(actor, caseEntity, cases)
                                             .isPresent())
                             .map(caseEntity -> new CounterFiling(clerk, caseEntity.applicant())));

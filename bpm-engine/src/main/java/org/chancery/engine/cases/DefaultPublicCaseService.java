@@ -18,6 +18,7 @@ import org.chancery.engine.PublicCaseService;
 import org.chancery.engine.PublicCaseService.Field;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
@@ -109,17 +110,18 @@ public record DefaultPublicCaseService(TransactionRunner transactions, Deploymen
     @Override
     public Map<String, Performance> performance() {
         record Ended(String service, Duration duration, boolean hadDeadline, boolean late) {}
-        List<Ended> cases = transactions.run(connection -> Jdbc.query(
-                connection,
-                "select SERVICE_, ENDED_AT_ - STARTED_AT_, PROMISED_AT_, CLOSED_LATE_AT_ from CH_CASE where ENDED_AT_ >= ?"
-                        + " and STATUS_ not in ('WITHDRAWN', 'TERMINATED') order by ENDED_AT_ desc fetch first ? rows only",
-                row -> new Ended(
-                        row.getString(1),
-                        Duration.ofMillis(row.getLong(2)),
-                        row.getObject(3) != null,
-                        row.getObject(4) != null),
-                clock.instant().minus(PERFORMANCE_PERIOD),
-                MAX_SAMPLE));
+        List<Ended> cases = transactions.run(connection -> CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(
+                        projection,
+                        "select SERVICE_, ENDED_AT_ - STARTED_AT_, PROMISED_AT_, CLOSED_LATE_AT_ from CH_CASE where ENDED_AT_ >= ?"
+                                + " and STATUS_ not in ('WITHDRAWN', 'TERMINATED') order by ENDED_AT_ desc limit ?",
+                        row -> new Ended(
+                                row.getString(1),
+                                Duration.ofMillis(row.getLong(2)),
+                                row.getObject(3) != null,
+                                row.getObject(4) != null),
+                        clock.instant().minus(PERFORMANCE_PERIOD),
+                        MAX_SAMPLE)));
         return cases.stream()
                 .collect(Collectors.groupingBy(
                         Ended::service,

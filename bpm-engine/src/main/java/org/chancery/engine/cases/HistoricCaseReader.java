@@ -12,13 +12,14 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.CaseService.View;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
-import org.chancery.engine.cases.HistoricRowSet.Row;
 import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.model.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseHistoryService.ActivityRun;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.rowimage.HistoricRowSet;
+import org.chancery.engine.rowimage.HistoricRowSet.Row;
 import org.chancery.engine.value.StoredVariable;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -31,10 +32,7 @@ final class HistoricCaseReader {
 
     private static final String EXECUTIONS = "ACT_RU_EXECUTION";
     private static final String INCIDENTS = "ACT_RU_INCIDENT";
-    private static final String ACTIVITY_INSTANCES = "ACT_HI_ACTINST";
-    private static final String VARIABLES = "ACT_HI_VARINST";
     private static final String PROCESS_INSTANCE_COLUMN = "PROC_INST_ID_";
-    private static final long CANCELLED = 2;
 
     private final Ledger ledger;
     private final Function<Leaf, Optional<PrivatePart>> decryptor;
@@ -57,11 +55,10 @@ final class HistoricCaseReader {
      * @param leaves indexes of its records up to the requested one, ascending
      */
     View view(CaseEntity current, Visibility visibility, FieldFilter filter, List<Long> leaves) {
-        HistoricRowSet rows =
-                new HistoricRowSet(Set.of("CH_CASE", "CH_FIELD", EXECUTIONS, INCIDENTS, ACTIVITY_INSTANCES, VARIABLES));
+        HistoricRowSet rows = new HistoricRowSet();
         leaves.forEach(leaf -> decryptor
                 .apply(ledger.leaf(leaf))
-                .ifPresent(part -> part.images().forEach(rows::apply)));
+                .ifPresent(part -> part.imagesWithHistory().forEach(rows::apply)));
         CaseEntity historic = rows.select("CH_CASE", "NUMBER_", current.number())
                 .findFirst()
                 .map(row -> toEntity(current, row))
@@ -116,15 +113,7 @@ final class HistoricCaseReader {
 
     private List<String> passedElements(CaseEntity historic, HistoricRowSet rows) {
         return CasePositionReader.passedElements(
-                rows.select(ACTIVITY_INSTANCES, PROCESS_INSTANCE_COLUMN, historic.rootId())
-                        .map(activity -> new ActivityRun(
-                                activity.text("ACT_ID_"),
-                                activity.number("START_TIME_"),
-                                activity.has("END_TIME_") && activity.number("ACT_INST_STATE_") != CANCELLED
-                                        ? Optional.of(activity.number("END_TIME_"))
-                                        : Optional.empty()))
-                        .toList(),
-                files.process(historic.definitionId()));
+                CaseHistoryService.activities(rows, historic.rootId()), files.process(historic.definitionId()));
     }
 
     private static Map<String, String> incidents(CaseEntity historic, HistoricRowSet rows) {
@@ -136,23 +125,21 @@ final class HistoricCaseReader {
 
     private static Map<String, Object> variables(CaseEntity historic, HistoricRowSet rows) {
         Map<String, Object> variables = new HashMap<>();
-        rows.select(VARIABLES, PROCESS_INSTANCE_COLUMN, historic.rootId())
-                .filter(variable -> !variable.text("STATE_").equals("DELETED"))
+        CaseHistoryService.variables(rows, historic.rootId())
                 .forEach(variable -> variables.put(variable.text("NAME_"), value(variable)));
         return variables;
     }
 
     private static Object value(Row variable) {
-        Map<String, Object> columns = variable.values();
-        return StoredVariable.ofRow(variable.text("VAR_TYPE_"), columns.get("TEXT_"), columns.get("LONG_"))
+
+        return StoredVariable.ofRow(variable.text("VAR_TYPE_"), variable.value("TEXT_"), variable.value("LONG_"))
                 .value();
     }
 
     private static List<PersonalFieldRepository.EncryptedRow> personalFields(CaseEntity historic, HistoricRowSet rows) {
         return rows.select("CH_FIELD", "CASE_NUMBER_", historic.number())
-                .map(row ->
-                        new PersonalFieldRepository.EncryptedRow(row.text("FIELD_"), row.text("PERSON_ID_"), (byte[])
-                                row.values().get("CIPHERTEXT_")))
+                .map(row -> new PersonalFieldRepository.EncryptedRow(
+                        row.text("FIELD_"), row.text("PERSON_ID_"), (byte[]) row.value("CIPHERTEXT_")))
                 .toList();
     }
 }

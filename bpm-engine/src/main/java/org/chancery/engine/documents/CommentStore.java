@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.authorization.WriteRateLimiter;
 import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
@@ -157,23 +159,32 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
 
     /** Returns the actor's latest read or unread mentions. */
     List<Mention> findMentions(Connection connection, Actor actor, boolean unread) {
-        record Found(String number, Comment comment) {}
-        List<Found> found = Jdbc.query(
-                connection,
-                "select c.*, m.UNREAD_ from CH_MENTION m"
-                        + " join CH_COMMENT c on c.CASE_NUMBER_ = m.CASE_NUMBER_ and c.ID_ = m.COMMENT_ID_"
-                        + " where m.PERSON_ID_ = ? and m.UNREAD_ = ? order by m.AT_ desc limit "
-                        + DocumentService.MAX_MENTIONS,
-                row -> new Found(row.getString("CASE_NUMBER_"), mapComment(row)),
-                actor.personId(),
-                unread ? 1 : 0);
-        return found.stream()
-                .flatMap(one -> new CaseRepository(connection)
-                                .findByNumber(one.number())
-                                .filter(file -> DocumentContext.isStaff(connection, actor, file))
-                                .map(file -> new Mention(file.number(), file.title(), one.comment()))
+        List<String> numbers = CaseArchive.of(connection)
+                .query(projection -> Jdbc.strings(
+                        projection,
+                        "select CASE_NUMBER_ from CH_MENTION where PERSON_ID_ = ? and UNREAD_ = ? order by AT_ desc limit ?",
+                        actor.personId(),
+                        unread ? 1 : 0,
+                        DocumentService.MAX_MENTIONS));
+        return new TreeSet<>(numbers)
+                .stream() // sorted, because ended cases are locked
+                        .flatMap(number -> new CaseRepository(connection).findByNumber(number).stream())
+                        .filter(file -> DocumentContext.isStaff(connection, actor, file))
+                        .flatMap(file -> Jdbc.query(
+                                connection,
+                                "select c.*, m.UNREAD_ from CH_MENTION m"
+                                        + " join CH_COMMENT c on c.CASE_NUMBER_ = m.CASE_NUMBER_ and c.ID_ = m.COMMENT_ID_"
+                                        + " where m.CASE_NUMBER_ = ? and m.PERSON_ID_ = ? and m.UNREAD_ = ?",
+                                row -> new Mention(file.number(), file.title(), mapComment(row)),
+                                file.number(),
+                                actor.personId(),
+                                unread ? 1 : 0)
                                 .stream())
-                .toList();
+                        .sorted(Comparator.comparing(
+                                        (Mention mention) -> mention.comment().at())
+                                .reversed())
+                        .limit(DocumentService.MAX_MENTIONS)
+                        .toList();
     }
 
     void markMentionsRead(Actor actor, String number) {

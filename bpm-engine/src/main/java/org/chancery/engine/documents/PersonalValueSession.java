@@ -96,7 +96,8 @@ public final class PersonalValueSession implements PersonalValue.Store {
                         earlierDefinitions
                                 .computeIfAbsent(
                                         execution.getRootProcessInstanceId(),
-                                        new CaseHistoryService(execution.getProcessEngine())::findDefinitionIds)
+                                        root -> CaseHistoryService.findDefinitions(
+                                                TransactionRunner.connection(Context.getCommandContext()), root))
                                 .stream())
                 : running.stream();
     }

@@ -147,7 +147,7 @@ public final class PrivateValueReader {
     }
 
     private static Stream<RowImage> images(PrivatePart part, String table) {
-        return part.images().stream()
+        return part.imagesWithHistory()
                 .filter(row -> row.table().name().equals(table) && row.change() != RowImage.Change.DELETE);
     }
 }

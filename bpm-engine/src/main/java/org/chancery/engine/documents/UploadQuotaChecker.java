@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.chancery.engine.DocumentPolicy;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.Jdbc;
 
 /**
@@ -63,14 +64,15 @@ final class UploadQuotaChecker {
     }
 
     private long bytesUploadedInYear(Connection connection, String person) {
-        return Jdbc.number(
-                connection,
-                "select coalesce(sum(d.SIZE_), 0) from (select NUMBER_ from CH_CASE where APPLICANT_ = ?"
-                        + " union all select CASE_NUMBER_ from CH_PARTY where PERSON_ID_ = ?) c"
-                        + " join CH_DOCUMENT d on d.CASE_NUMBER_ = c.NUMBER_ where d.BY_ = ? and d.AT_ > ?",
-                person,
-                person,
-                person,
-                clock.instant().minus(YEAR));
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.number(
+                        projection,
+                        "select coalesce(sum(d.SIZE_), 0) from (select NUMBER_ from CH_CASE where APPLICANT_ = ?"
+                                + " union all select CASE_NUMBER_ from CH_PARTY where PERSON_ID_ = ?) c"
+                                + " join CH_DOCUMENT d on d.CASE_NUMBER_ = c.NUMBER_ where d.BY_ = ? and d.AT_ > ?",
+                        person,
+                        person,
+                        person,
+                        clock.instant().minus(YEAR)));
     }
 }

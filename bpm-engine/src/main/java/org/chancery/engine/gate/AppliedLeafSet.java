@@ -27,7 +27,7 @@ public final class AppliedLeafSet {
 
     /** Loads the set from the leaf markers in the database. */
     public static AppliedLeafSet load(Connection connection) throws SQLException {
-        AppliedLeafSet applied = new AppliedLeafSet();
+        AppliedLeafSet applied = allBelow(LeafMarkerRepository.findFirstRetained(connection));
         try (PreparedStatement query = connection.prepareStatement("select LEAF_ from CH_LEAF order by LEAF_")) {
             query.setFetchSize(FETCH_SIZE);
             try (ResultSet rows = query.executeQuery()) {

@@ -166,7 +166,7 @@ public final class BusinessTransition {
         return type;
     }
 
-    Optional<String> root() {
+    public Optional<String> root() {
         return Optional.ofNullable(root);
     }
 

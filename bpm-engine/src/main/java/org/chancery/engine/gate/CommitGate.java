@@ -14,8 +14,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitFailpoints.Step;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.identity.RequestTraceContext;
+import org.chancery.engine.projection.CaseProjection;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
@@ -43,6 +45,7 @@ public final class CommitGate {
     private final ParsedSqlCache parsedSql;
     private final LedgerRecordFactory records;
     private final AppliedLeafSet appliedLeaves;
+    private final CaseProjection projection;
     private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> closeListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> rejectionListeners = new CopyOnWriteArrayList<>();
@@ -71,6 +74,7 @@ public final class CommitGate {
         this.parsedSql = new ParsedSqlCache(schema);
         this.records = new LedgerRecordFactory(node, clock, schema, ledger.cipher(), key);
         this.appliedLeaves = appliedLeaves;
+        this.projection = new CaseProjection(ledger, this::readProjectedChanges, appliedLeaves::upperBound);
     }
 
     ParsedSqlCache parsedSql() {
@@ -92,6 +96,31 @@ public final class CommitGate {
     /** Returns the leaves applied to the gated database. */
     public AppliedLeafSet appliedLeaves() {
         return appliedLeaves;
+    }
+
+    /** Returns the projection that complements the gated database. The gate's owner closes it. */
+    public CaseProjection projection() {
+        return projection;
+    }
+
+    /** Decrypts the private part of a leaf; empty if it has none. */
+    public Optional<PrivatePart> readPrivatePart(Leaf leaf) {
+        return leaf.privatePart().length == 0
+                ? Optional.empty()
+                : Optional.of(PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), schema));
+    }
+
+    /** See {@link #readPrivatePart(Leaf)}. */
+    public Optional<PrivatePart> readPrivatePart(long leaf) {
+        return readPrivatePart(ledger.leaf(leaf));
+    }
+
+    private Optional<CaseProjection.LeafChanges> readProjectedChanges(long leaf) {
+        return readPrivatePart(leaf)
+                .map(part -> new CaseProjection.LeafChanges(
+                        part.imagesWithHistory().toList(),
+                        part.history().keySet(),
+                        part.archived().keySet()));
     }
 
     public boolean isOpen() {
@@ -233,7 +262,11 @@ public final class CommitGate {
      */
     void commit(Connection connection, GateTransaction transaction) throws SQLException {
         if (!transaction.hasChanges()) {
-            connection.commit();
+            if (transaction.restored().isEmpty()) {
+                connection.commit();
+            } else {
+                connection.rollback(); // it has only read archived cases
+            }
             return;
         }
         long started = System.nanoTime();

@@ -33,7 +33,7 @@ public final class CommittedValueResolver {
     private CommittedValueResolver(PrivatePart part, IntFunction<JsonNode> withheld, byte[] seed) {
         this.seed = seed;
         this.withheld = withheld;
-        part.images().forEach(this::collectCandidates);
+        part.imagesWithHistory().forEach(this::collectCandidates);
     }
 
     /**

@@ -1,11 +1,17 @@
 package org.chancery.engine.gate;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.RowImageApplier;
 
 /**
  * The changes made so far by one database transaction. Obtain it from a gated connection with
@@ -14,9 +20,16 @@ import org.chancery.engine.rowimage.RowImage;
 public final class GateTransaction {
 
     private static final long NOT_STARTED = -1;
+    private static final String UNIQUE_VIOLATION = "23505";
 
     private final List<RowImage> images = new ArrayList<>();
     private final List<BusinessTransition> transitions = new ArrayList<>();
+    private final List<RowImage> restored = new ArrayList<>();
+    private final Map<String, List<RowImage>> archived = new LinkedHashMap<>();
+    private final Map<String, List<RowImage>> history = new LinkedHashMap<>();
+    private final Map<Object, Object> results = new HashMap<>();
+    private final Connection database;
+    private final CommitGate gate;
     private long epoch = NOT_STARTED;
     private long quorumNanos;
     private final Map<String, Mapping> mappings = new HashMap<>();
@@ -28,6 +41,114 @@ public final class GateTransaction {
      * @param calledProcess for {@code out}, the process instance that it reads; otherwise {@code null}
      */
     record Mapping(String kind, String calledProcess) {}
+
+    /** @param database the ungated connection */
+    GateTransaction(Connection database, CommitGate gate) {
+        this.database = database;
+        this.gate = gate;
+    }
+
+    /** Returns the transaction of a connection; empty if the connection is not gated. */
+    public static Optional<GateTransaction> of(Connection connection) {
+        try {
+            return connection.isWrapperFor(GateTransaction.class)
+                    ? Optional.of(connection.unwrap(GateTransaction.class))
+                    : Optional.empty();
+        } catch (SQLException e) {
+            throw new IllegalStateException("the connection is closed", e);
+        }
+    }
+
+    /**
+     * Returns the result of a query, which is reused until this transaction writes or locks a row. Only then may a
+     * caller rely on seeing what other transactions have committed.
+     *
+     * @param key identifies the query and its parameters
+     * @param query must return an immutable result
+     */
+    @SuppressWarnings("unchecked")
+    public <T> T cached(Object key, Supplier<T> query) {
+        T result = (T) results.get(key);
+        if (result == null) {
+            result = query.get();
+            results.put(key, result);
+        }
+        return result;
+    }
+
+    /** Called for each statement that writes or locks. */
+    void discardCachedResults() {
+        results.clear();
+    }
+
+    public CommitGate gate() {
+        return gate;
+    }
+
+    /**
+     * Inserts the rows of an archived case, also on a standby. If the transaction changes anything, they are recorded
+     * and committed with it. Otherwise they are rolled back, and no other transaction ever sees them.
+     *
+     * @return false, with nothing inserted, if one of the rows exists
+     */
+    public boolean restore(List<RowImage> rows) throws SQLException {
+        Savepoint before = database.setSavepoint();
+        try {
+            apply(rows);
+        } catch (SQLException e) {
+            if (!UNIQUE_VIOLATION.equals(e.getSQLState())) {
+                throw e;
+            }
+            database.rollback(before);
+            return false;
+        }
+        restored.addAll(rows);
+        return true;
+    }
+
+    /** Deletes the rows of a case, which the caller has locked, and stores them in the record. */
+    public void archive(String root, List<RowImage> rows) throws SQLException {
+        apply(rows.stream().map(row -> RowImage.delete(row.table(), row.key())).toList());
+        archived.put(root, rows);
+    }
+
+    /** Deletes leaf markers, which SQL statements may not change. */
+    public void deleteMarkers(List<RowImage> markers) throws SQLException {
+        List<RowImage> deletions = markers.stream()
+                .map(row -> RowImage.delete(row.table(), row.key()))
+                .toList();
+        apply(deletions);
+        images.addAll(deletions);
+    }
+
+    private void apply(List<RowImage> changes) throws SQLException {
+        discardCachedResults();
+        try (RowImageApplier applier = new RowImageApplier(database)) {
+            for (RowImage change : changes) {
+                if (applier.apply(change) != 1) {
+                    throw new SQLException(
+                            "A locked row vanished from " + change.table().name());
+                }
+            }
+        }
+    }
+
+    /** Adds a change of Operaton's history to the record, without writing it to the database. */
+    void recordHistory(String root, RowImage image) {
+        history.computeIfAbsent(root, first -> new ArrayList<>()).add(image);
+    }
+
+    List<RowImage> restored() {
+        return restored;
+    }
+
+    Map<String, List<RowImage>> archived() {
+        return archived;
+    }
+
+    Map<String, List<RowImage>> history() {
+        return history;
+    }
 
     /** Returns the mappings that have been evaluated but whose variables are not yet set, by variable name. */
     Map<String, Mapping> mappings() {
@@ -74,11 +195,20 @@ public final class GateTransaction {
     }
 
     boolean hasChanges() {
-        return !images.isEmpty();
+        return !images.isEmpty() || !archived.isEmpty() || !history.isEmpty();
+    }
+
+    /** Returns whether a rollback would undo anything. */
+    boolean hasWritten() {
+        return hasChanges() || !restored.isEmpty();
     }
 
     void clear() {
         images.clear();
+        restored.clear();
+        archived.clear();
+        history.clear();
+        results.clear();
         transitions.clear();
         mappings.clear();
         epoch = NOT_STARTED;

@@ -1,7 +1,5 @@
 package org.chancery.engine.gate;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -18,14 +16,7 @@ public final class GateTransactionContext {
         if (context == null) {
             return Optional.empty();
         }
-        try {
-            Connection connection = context.getDbSqlSession().getSqlSession().getConnection();
-            return connection.isWrapperFor(GateTransaction.class)
-                    ? Optional.of(connection.unwrap(GateTransaction.class))
-                    : Optional.empty();
-        } catch (SQLException e) {
-            throw new IllegalStateException("the command has no connection", e);
-        }
+        return GateTransaction.of(context.getDbSqlSession().getSqlSession().getConnection());
     }
 
     static BusinessTransition newTransition(String type, Instant at, ModelHashCache.Model model, String root) {

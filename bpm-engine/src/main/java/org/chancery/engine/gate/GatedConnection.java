@@ -21,7 +21,7 @@ final class GatedConnection implements InvocationHandler {
 
     private final Connection delegate;
     private final CommitGate gate;
-    private final GateTransaction transaction = new GateTransaction();
+    private final GateTransaction transaction;
     private Connection self;
     private boolean autoCommit = true;
     private boolean rollbackOnly;
@@ -29,6 +29,7 @@ final class GatedConnection implements InvocationHandler {
     private GatedConnection(Connection delegate, CommitGate gate) {
         this.delegate = delegate;
         this.gate = gate;
+        this.transaction = new GateTransaction(delegate, gate);
     }
 
     static Connection wrap(Connection delegate, CommitGate gate) {
@@ -85,6 +86,9 @@ final class GatedConnection implements InvocationHandler {
         ParsedSql shape = gate.parsedSql().get((String) args[0]);
         begin();
         if (shape instanceof ParsedSql.Read) {
+            if (((String) args[0]).contains(" for update")) {
+                transaction.discardCachedResults();
+            }
             return GatedReadStatement.wrap((PreparedStatement) invokeDelegate(method, args), this);
         }
         gate.requireOpen();
@@ -133,6 +137,7 @@ final class GatedConnection implements InvocationHandler {
 
     /** Called after each write. Commits it in autocommit mode. */
     void onStatementCompleted() throws SQLException {
+        transaction.discardCachedResults();
         if (autoCommit) {
             commit();
         }
@@ -171,7 +176,7 @@ final class GatedConnection implements InvocationHandler {
      * enables autocommit when it releases a connection, even after a failure in what it considered a read.
      */
     private void setAutoCommit(boolean on) throws SQLException {
-        if (on && !autoCommit && (rollbackOnly || transaction.hasChanges())) {
+        if (on && !autoCommit && (rollbackOnly || transaction.hasWritten())) {
             rollback();
         }
         autoCommit = on;
@@ -179,7 +184,7 @@ final class GatedConnection implements InvocationHandler {
 
     private void close() throws SQLException {
         try {
-            if (!delegate.isClosed() && (rollbackOnly || transaction.hasChanges())) {
+            if (!delegate.isClosed() && (rollbackOnly || transaction.hasWritten())) {
                 rollback();
             }
         } finally {

@@ -22,7 +22,14 @@ final class InactiveColumnFilter {
     private InactiveColumnFilter() {}
 
     /** Removes those values from a transaction's images and from its rows, which it still has locked. */
-    static void strip(List<RowImage> images, Connection connection) throws SQLException {
+    static void strip(GateTransaction transaction, Connection connection) throws SQLException {
+        strip(transaction.images(), connection);
+        for (List<RowImage> history : transaction.history().values()) {
+            strip(history, connection);
+        }
+    }
+
+    private static void strip(List<RowImage> images, Connection connection) throws SQLException {
         if (images.stream().noneMatch(image -> hasInactiveColumns(image, SchemaVersions.FIRST))) {
             return;
         }

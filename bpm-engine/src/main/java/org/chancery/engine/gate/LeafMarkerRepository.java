@@ -29,6 +29,14 @@ public final class LeafMarkerRepository {
 
     private LeafMarkerRepository() {}
 
+    /** Returns the leaf below which all leaves are applied, and archiving has deleted their markers. */
+    public static long findFirstRetained(Connection connection) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("select MARKERS_FROM_ from CH_ARCHIVE");
+                ResultSet row = query.executeQuery()) {
+            return row.next() ? row.getLong(1) : 0;
+        }
+    }
+
     /** Returns the applied leaves from {@code first} to {@code last}, inclusive. */
     public static Set<Long> findBetween(Connection connection, long first, long last) throws SQLException {
         Set<Long> leaves = new HashSet<>();

@@ -74,7 +74,7 @@ public final class LedgerRecordFactory {
 
     /** Creates the record of an engine transaction. May add a row to the transaction: the salt of a new case. */
     PreparedRecord create(GateTransaction transaction, Connection connection, long term) throws SQLException {
-        InactiveColumnFilter.strip(transaction.images(), connection);
+        InactiveColumnFilter.strip(transaction, connection);
         Map<String, CasePseudonymRegistry.CaseIdentity> cases = new LinkedHashMap<>();
         for (BusinessTransition transition : transaction.transitions()) {
             if (transition.root().isPresent()
@@ -104,7 +104,10 @@ public final class LedgerRecordFactory {
                 ActorContext.current().map(Actor::personId),
                 fresh,
                 transitions.withheld().isEmpty() ? new byte[0] : CanonicalJson.write(transitions.withheld()),
-                transaction.images());
+                transaction.images(),
+                transaction.restored(),
+                transaction.archived(),
+                transaction.history());
         ActiveSchemaVersion.require(connection, part.version());
         Map<String, Object> members = header(id, kind, term, time);
         members.putAll(transitions.commonMembers());

@@ -4,8 +4,11 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImageReader;
@@ -26,9 +29,20 @@ import org.chancery.engine.rowimage.SchemaVersions;
  * @param withheld canonical JSON of the facts that the public part only commits to, by transition index and path
  *     ({@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME}, {@code rules}); empty if none
  * @param images the transaction's row changes, in statement order
+ * @param restored the rows of archived cases that the transaction returned to the database, before its changes
+ * @param archived the rows that the transaction moved out of the database, by their case's root process instance
+ * @param history the changes of Operaton's history, which no database applies, by root process instance. The key is an
+ *     empty string for those that belong to no process instance.
  */
 public record PrivatePart(
-        List<String> cases, Optional<String> actor, byte[] seed, byte[] withheld, List<RowImage> images) {
+        List<String> cases,
+        Optional<String> actor,
+        byte[] seed,
+        byte[] withheld,
+        List<RowImage> images,
+        List<RowImage> restored,
+        Map<String, List<RowImage>> archived,
+        Map<String, List<RowImage>> history) {
 
     static final int HEADER = 1 + GatedSchema.FINGERPRINT_LENGTH + Long.BYTES;
 
@@ -36,9 +50,35 @@ public record PrivatePart(
         cases = List.copyOf(cases);
     }
 
+    /** Creates a private part that has only row changes. */
+    public PrivatePart(
+            List<String> cases, Optional<String> actor, byte[] seed, byte[] withheld, List<RowImage> images) {
+        this(cases, actor, seed, withheld, images, List.of(), Map.of(), Map.of());
+    }
+
+    /** Returns all changes that a database applies, in order. */
+    public List<RowImage> changes() {
+        List<RowImage> changes = new ArrayList<>(restored);
+        changes.addAll(images);
+        flatten(archived).forEach(row -> changes.add(RowImage.delete(row.table(), row.key())));
+        return changes;
+    }
+
+    /** Returns the {@link #images}, followed by the {@link #history} of all cases. */
+    public Stream<RowImage> imagesWithHistory() {
+        return Stream.concat(images.stream(), flatten(history));
+    }
+
+    private static Stream<RowImage> flatten(Map<String, List<RowImage>> byRoot) {
+        return byRoot.values().stream().flatMap(List::stream);
+    }
+
     /** Returns the oldest schema version that can hold the rows. Its fingerprint is written to the header. */
     int version() {
-        return images.stream().mapToInt(RowImage::version).max().orElse(SchemaVersions.FIRST);
+        return Stream.concat(imagesWithHistory(), Stream.concat(restored.stream(), flatten(archived)))
+                .mapToInt(RowImage::version)
+                .max()
+                .orElse(SchemaVersions.FIRST);
     }
 
     byte[] encode(GatedSchema schema, long micros) {
@@ -49,8 +89,12 @@ public record PrivatePart(
         writer.writeVarint(seed.length).writeBytes(seed);
         writer.writeVarint(withheld.length).writeBytes(withheld);
 
-        byte[] packed = PrivatePartCompression.compress(
-                writer.writeImages(images, schema).toBytes());
+        writer.writeImages(images, schema).writeImages(restored, schema);
+        for (Map<String, List<RowImage>> byRoot : List.of(archived, history)) {
+            writer.writeVarint(byRoot.size());
+            byRoot.forEach((root, rows) -> writer.writeString(root).writeImages(rows, schema));
+        }
+        byte[] packed = PrivatePartCompression.compress(writer.toBytes());
         return ByteBuffer.allocate(HEADER + packed.length)
                 .put(PrivatePartCompression.FORMAT)
                 .put(schema.moduleFingerprint(SchemaModules.CORE, version()))
@@ -63,6 +107,15 @@ public record PrivatePart(
      * @throws IllegalArgumentException if the bytes are not a private part, or were written under another schema
      */
     public static PrivatePart decode(byte[] plain, GatedSchema schema) {
+        return decode(plain, schema, true);
+    }
+
+    /** Like {@link #decode}, but faster, because it leaves the {@link #history} empty. */
+    public static PrivatePart decodeWithoutHistory(byte[] plain, GatedSchema schema) {
+        return decode(plain, schema, false);
+    }
+
+    private static PrivatePart decode(byte[] plain, GatedSchema schema, boolean withHistory) {
         if (plain.length < HEADER) {
             throw new IllegalArgumentException("a private part must have at least " + HEADER + " bytes");
         }
@@ -76,13 +129,13 @@ public record PrivatePart(
                         PrivatePartCompression.decompress(format, Arrays.copyOfRange(plain, HEADER, plain.length))),
                 in.getLong());
         try {
-            return read(reader, schema);
+            return read(reader, schema, withHistory);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException("the private part is truncated or corrupt", e);
         }
     }
 
-    private static PrivatePart read(RowImageReader reader, GatedSchema schema) {
+    private static PrivatePart read(RowImageReader reader, GatedSchema schema, boolean withHistory) {
         List<String> cases = new ArrayList<>();
         for (long i = reader.readVarint(); i > 0; i--) {
             cases.add(Optional.ofNullable(reader.readString())
@@ -92,6 +145,22 @@ public record PrivatePart(
         byte[] seed = reader.readBytes(reader.readVarint());
         byte[] withheld = reader.readBytes(reader.readVarint());
 
-        return new PrivatePart(cases, actor, seed, withheld, reader.readImages(schema));
+        return new PrivatePart(
+                cases,
+                actor,
+                seed,
+                withheld,
+                reader.readImages(schema),
+                reader.readImages(schema),
+                readByRoot(reader, schema),
+                withHistory ? readByRoot(reader, schema) : Map.of());
+    }
+
+    private static Map<String, List<RowImage>> readByRoot(RowImageReader reader, GatedSchema schema) {
+        Map<String, List<RowImage>> byRoot = new LinkedHashMap<>();
+        for (long i = reader.readVarint(); i > 0; i--) {
+            byRoot.put(reader.readString(), reader.readImages(schema));
+        }
+        return byRoot;
     }
 }

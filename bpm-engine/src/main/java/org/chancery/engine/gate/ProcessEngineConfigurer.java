@@ -41,6 +41,7 @@ public final class ProcessEngineConfigurer {
         engine.setDatabaseSchemaUpdate(ProcessEngineConfiguration.DB_SCHEMA_UPDATE_FALSE);
         engine.setIdGenerator(new StrongUuidGenerator());
         engine.setHistory(ProcessEngineConfiguration.HISTORY_FULL);
+        engine.setHistoryInLedger(gate.isPresent());
         engine.setTransactionContextFactory(ForcedCommitContext::new);
         engine.setFailedJobCommandFactory(new GateAwareFailedJobFactory());
         engine.setHistoryEventProducer(new RedactingJobLogProducer());
@@ -71,6 +72,8 @@ public final class ProcessEngineConfigurer {
         engine.setDbMetricsReporterActivate(false);
         engine.setTaskMetricsEnabled(false);
         engine.setHistoryCleanupEnabled(false);
+        engine.setHistoryCleanupStrategy(ProcessEngineConfiguration.HISTORY_CLEANUP_STRATEGY_END_TIME_BASED);
+        engine.setHistoryRemovalTimeStrategy(ProcessEngineConfiguration.HISTORY_REMOVAL_TIME_STRATEGY_NONE);
         engine.setCreateIncidentOnFailedJobEnabled(true);
         engine.setJavaSerializationFormatEnabled(false);
         engine.setCmmnEnabled(false);

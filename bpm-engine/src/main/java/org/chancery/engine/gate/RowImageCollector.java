@@ -36,18 +36,41 @@ final class RowImageCollector {
         }
     }
 
+    /** Returns the image of a keyed insert or update that is not executed. Its values must not be computed. */
+    static RowImage derive(ParsedSql shape, BoundParameters parameters) {
+        return switch (shape) {
+            case ParsedSql.Insert insert ->
+                new RowImage(
+                        insert.table(),
+                        Change.INSERT,
+                        values(insert.table(), insert.table().key(), insert.key(), parameters),
+                        insert.columns(),
+                        values(insert.table(), insert.columns(), insert.values(), parameters));
+            case ParsedSql.KeyedUpdate update ->
+                new RowImage(
+                        update.table(),
+                        Change.UPDATE,
+                        values(update.table(), update.table().key(), update.key(), parameters),
+                        update.columns(),
+                        values(update.table(), update.columns(), update.values(), parameters));
+            default -> throw new IllegalStateException("not a keyed insert or update");
+        };
+    }
+
     private void captureInsert(ParsedSql.Insert insert, BoundParameters parameters) throws SQLException {
         TableDefinition table = insert.table();
         Object[] key = values(table, table.key(), insert.key(), parameters);
         int[] columns = insert.readBack() ? table.columnIndexes() : insert.columns();
-        Object[] after = insert.readBack() ? read(table, key, columns) : values(insert, parameters);
+        Object[] after =
+                insert.readBack() ? read(table, key, columns) : values(table, columns, insert.values(), parameters);
         images.add(new RowImage(table, Change.INSERT, key, columns, after));
     }
 
-    private static Object[] values(ParsedSql.Insert insert, BoundParameters parameters) {
-        Object[] values = new Object[insert.columns().length];
+    private static Object[] values(
+            TableDefinition table, int[] columns, List<SqlOperand> operands, BoundParameters parameters) {
+        Object[] values = new Object[columns.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = insert.values().get(i).value(insert.table().kind(insert.columns()[i]), parameters);
+            values[i] = operands.get(i).value(table.kind(columns[i]), parameters);
         }
         return values;
     }
@@ -55,15 +78,9 @@ final class RowImageCollector {
     private RowImage updateImage(
             TableDefinition table, Object[] key, int[] columns, List<SqlOperand> operands, BoundParameters parameters)
             throws SQLException {
-        Object[] values;
-        if (operands.stream().anyMatch(SqlOperand.Computed.class::isInstance)) {
-            values = read(table, key, columns);
-        } else {
-            values = new Object[columns.length];
-            for (int i = 0; i < columns.length; i++) {
-                values[i] = operands.get(i).value(table.kind(columns[i]), parameters);
-            }
-        }
+        Object[] values = operands.stream().anyMatch(SqlOperand.Computed.class::isInstance)
+                ? read(table, key, columns)
+                : values(table, columns, operands, parameters);
         return new RowImage(table, Change.UPDATE, key, columns, values);
     }
 

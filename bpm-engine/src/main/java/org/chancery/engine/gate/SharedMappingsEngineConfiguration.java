@@ -1,5 +1,6 @@
 package org.chancery.engine.gate;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +14,8 @@ import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.dmn.deployer.DecisionRequirementsDefinitionDeployer;
+import org.operaton.bpm.engine.impl.history.handler.CompositeHistoryEventHandler;
+import org.operaton.bpm.engine.impl.history.handler.HistoryEventHandler;
 
 /**
  * An engine configuration that parses the SQL mappings once per JVM, because parsing takes seconds and dominates
@@ -29,6 +32,8 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
     private static final CommandBudget IDS = new CommandBudget(50_000);
 
     final ModelHashCache models = new ModelHashCache();
+
+    private boolean historyInLedger;
 
     public SharedMappingsEngineConfiguration() {
         scriptingEnvironment = new FeelScriptingEnvironment();
@@ -64,6 +69,29 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
                 return new DefaultSqlSession(mappings, mappings.newExecutor(transaction), false);
             }
         };
+    }
+
+    /** Makes a gated engine write its history to the ledger. Call it before the engine is built. */
+    public void setHistoryInLedger(boolean enabled) {
+        historyInLedger = enabled;
+    }
+
+    @Override
+    protected void initPersistenceProviders() {
+        super.initPersistenceProviders();
+        if (historyInLedger) {
+            addSessionFactory(LedgerHistorySession.factory(this));
+        }
+    }
+
+    @Override
+    protected void initHistoryEventHandler() {
+        if (historyInLedger) {
+            List<HistoryEventHandler> handlers = new ArrayList<>(customHistoryEventHandlers);
+            handlers.add(new LedgerHistoryEventHandler());
+            historyEventHandler = new CompositeHistoryEventHandler(handlers);
+        }
+        super.initHistoryEventHandler();
     }
 
     @Override

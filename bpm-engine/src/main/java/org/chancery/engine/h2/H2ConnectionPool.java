@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.UUID;
+import org.h2.store.fs.FileUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,6 +98,19 @@ public final class H2ConnectionPool extends HikariDataSource {
     public static HikariDataSource inMemory() {
         return new HikariDataSource(config("jdbc:h2:mem:scratch-" + UUID.randomUUID()
                 + ";TIME ZONE=UTC;QUERY_CACHE_SIZE=256;DEFAULT_NULL_ORDERING=HIGH"));
+    }
+
+    /** Creates a database that only this process can read, and only until it is closed. */
+    public static HikariDataSource temporary(Path directory) {
+        HikariConfig config =
+                config("jdbc:h2:file:" + directory.toAbsolutePath().resolve("temporary") + ";CIPHER=AES" + SETTINGS);
+        config.setPassword(UUID.randomUUID() + " "); // the file's password, then the user's
+        return new HikariDataSource(config);
+    }
+
+    /** Deletes the directory of a {@link #temporary} database, if it exists. */
+    public static void deleteTemporary(Path directory) {
+        FileUtils.deleteRecursive(directory.toString(), true);
     }
 
     private static Connection connect(H2Directory directory) throws SQLException {

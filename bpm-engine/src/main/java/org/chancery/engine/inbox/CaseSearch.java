@@ -10,6 +10,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Summary;
 import org.chancery.engine.InboxService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseNumberGenerator;
@@ -30,7 +31,7 @@ record CaseSearch(TransactionRunner transactions, CaseAccessPolicy rights) {
         if (normalized.isEmpty()) {
             return List.of();
         }
-        return transactions.run(connection -> {
+        return transactions.run(database -> CaseArchive.of(database).query(connection -> {
             CaseRepository cases = new CaseRepository(connection);
             Stream<CaseEntity> byIdentifier = Stream.concat(
                             CaseNumberGenerator.restoreHyphens(normalized).stream()
@@ -51,7 +52,7 @@ record CaseSearch(TransactionRunner transactions, CaseAccessPolicy rights) {
                     .limit(InboxService.MAX_SEARCH_RESULTS)
                     .map(CaseEntity::summary)
                     .toList();
-        });
+        }));
     }
 
     /** Finds a case by its process instance id or the id of a current or past task. */

@@ -132,8 +132,8 @@ final class OpenTaskCache {
 
     private Optional<PrivatePart> decryptPrivatePart(Leaf leaf) {
         return gate.filter(gated -> leaf.privatePart().length > 0)
-                .map(gated ->
-                        PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gated.schema()));
+                .map(gated -> PrivatePart.decodeWithoutHistory(
+                        ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gated.schema()));
     }
 
     private void loadNextBatch() {

@@ -48,12 +48,11 @@ record SearchTermRepository(Connection connection) {
         }
     }
 
-    /** Finds exact matches, newest case first. This is the index order, so no sort is needed. */
+    /** Finds exact matches in the projection, newest case first. This is the index order, so no sort is needed. */
     List<Hit> find(String text, int limit) {
         return Jdbc.query(
                 connection,
-                "select ROOT_ID_, FIELD_ from CH_TERM where TERM_ = ? order by TERM_, SUBMITTED_AT_ desc"
-                        + " fetch first ? rows only",
+                "select ROOT_ID_, FIELD_ from CH_TERM where TERM_ = ? order by SUBMITTED_AT_ desc limit ?",
                 row -> new Hit(row.getString(1), row.getString(2)),
                 toTerm(text),
                 limit);

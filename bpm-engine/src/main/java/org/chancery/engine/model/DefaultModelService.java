@@ -19,6 +19,7 @@ import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RepositoryService;
+import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.repository.Deployment;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.repository.ProcessApplicationDeployment;
@@ -202,13 +203,11 @@ public final class DefaultModelService implements ModelService {
 
     /** Returns the latest version of a service, which must not be suspended. */
     public ProcessDefinition requireLatestActive(String service) {
-        return Optional.ofNullable(repository
-                        .createProcessDefinitionQuery()
-                        .processDefinitionKey(service)
-                        .withoutTenantId()
-                        .latestVersion()
-                        .active()
-                        .singleResult())
+        return transactions
+                .run(connection -> Optional.<ProcessDefinition>ofNullable(Context.getCommandContext()
+                        .getProcessDefinitionManager()
+                        .findLatestProcessDefinitionByKeyAndTenantId(service, null)))
+                .filter(latest -> !latest.isSuspended())
                 .orElseThrow(() -> new EngineException.NotFound("service", service));
     }
 

@@ -37,6 +37,7 @@ import org.chancery.engine.admin.DefaultProcessAdminService;
 import org.chancery.engine.admin.MigrationDeviationRecorder;
 import org.chancery.engine.admin.NonPersonalTextValidator;
 import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.cases.CaseGroupRecorder;
 import org.chancery.engine.cases.CaseLifecycleListener;
 import org.chancery.engine.cases.CaseOpeningHandler;
 import org.chancery.engine.cases.CaseParseListener;
@@ -249,6 +250,7 @@ public final class EngineBootstrap {
                         keys, () -> shard.replica().models().files())));
         List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());
         handlers.add(new CaseOpeningHandler(shard, config.officeClock()));
+        handlers.add(new CaseGroupRecorder());
         handlers.add(searchIndexer);
         engine.setCustomHistoryEventHandlers(handlers);
 

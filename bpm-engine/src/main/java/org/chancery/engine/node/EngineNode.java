@@ -29,6 +29,8 @@ import org.chancery.engine.NodeWorkload;
 import org.chancery.engine.OfflineAuditResult;
 import org.chancery.engine.OfflineRepairResult;
 import org.chancery.engine.StateHash;
+import org.chancery.engine.archive.ArchiveScheduler;
+import org.chancery.engine.archive.HistoryQueryExecutor;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.cluster.PeerModelSource;
@@ -44,7 +46,6 @@ import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.gate.LedgerRecordFactory;
-import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.gate.ProcessEngineConfigurer;
 import org.chancery.engine.gate.StartupRetry;
 import org.chancery.engine.membership.DefaultClusterNodeService;
@@ -66,7 +67,6 @@ import org.chancery.engine.recovery.WorkloadQuery;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.ledger.ClusterMessaging;
-import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -93,6 +93,8 @@ public final class EngineNode implements Engine {
     private final EngineServices services;
     private final Optional<ReadBarrier> readBarrier;
     private final DefaultIntegrityService integrity;
+    private final HistoryQueryExecutor history;
+    private final ArchiveScheduler archiving;
     private final LocalCheckerRegistry checkers = new LocalCheckerRegistry();
 
     private EngineNode(
@@ -111,6 +113,7 @@ public final class EngineNode implements Engine {
         recovery = new RecoveryCoordinator(gate, ledger, database);
         Runnable cleanup = () -> {};
         try {
+            config.stateDirectory().ifPresent(directory -> gate.projection().start(directory.resolve("cases.sqlite")));
             SnapshotBootstrap.run(config, ledger, database, gate);
             recovery.start();
             recovery.awaitServing(TIMEOUT_MILLIS);
@@ -119,8 +122,13 @@ public final class EngineNode implements Engine {
             ProcessEngineConfigurationImpl settings = retry.get(() -> buildProcessEngine(config, bootstrap));
             engine = settings.getProcessEngine();
             cleanup = engine::close;
+            history = new HistoryQueryExecutor(
+                    settings,
+                    gate,
+                    ledger,
+                    config.stateDirectory().map(directory -> directory.resolve("history-cache")));
             components =
-                    bootstrap.open(settings, ledger, this::decryptPrivatePart, checkers::result, this::latestStateHash);
+                    bootstrap.open(settings, ledger, gate::readPrivatePart, checkers::result, this::latestStateHash);
             cleanup = this::closeEngine;
             services = ledger.messaging().map(this::joinCluster).orElseGet(components::services);
             readBarrier = ledger.messaging()
@@ -159,6 +167,7 @@ public final class EngineNode implements Engine {
                     recovery,
                     service(RestorationService.class),
                     components.leaderTasks()::trigger);
+            archiving = new ArchiveScheduler(config, settings, gate, history, integrity::matchesLedger);
         } catch (RuntimeException e) {
             shard.replicas().remove(shard.name());
             recovery.transferLeadership();
@@ -168,6 +177,7 @@ public final class EngineNode implements Engine {
             } catch (RuntimeException suppressed) {
                 e.addSuppressed(suppressed);
             }
+            gate.projection().close();
             NodeDatabase.close(database);
             throw e;
         }
@@ -267,7 +277,7 @@ public final class EngineNode implements Engine {
                 components.models(),
                 ledger,
                 new EngineSubjectKeyStore(keys),
-                this::decryptPrivatePart,
+                gate::readPrivatePart,
                 gate.appliedLeaves()::watermark,
                 services);
     }
@@ -280,13 +290,6 @@ public final class EngineNode implements Engine {
     private Optional<StateHash> latestStateHash() {
         return Optional.ofNullable(integrity)
                 .flatMap(DefaultIntegrityService::latestSnapshot); // background tasks may start before the field is set
-    }
-
-    private Optional<PrivatePart> decryptPrivatePart(Leaf leaf) {
-        return leaf.privatePart().length == 0
-                ? Optional.empty()
-                : Optional.of(
-                        PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gate.schema()));
     }
 
     @Override
@@ -406,6 +409,7 @@ public final class EngineNode implements Engine {
     /** Runs the leader's periodic background tasks now and waits for them. For tests that control the clock. */
     public void runBackgroundTasks() {
         components.leaderTasks().runAndWait();
+        archiving.runOnce();
     }
 
     /** Returns the process engine, for the REST endpoint. Its transactions also pass through the commit gate. */
@@ -418,8 +422,11 @@ public final class EngineNode implements Engine {
         integrity.close();
         recovery.transferLeadership();
         recovery.close(); // close first, or it could start jobs on a closed engine
+        archiving.close();
+        history.close();
         shard.replicas().remove(shard.name());
         closeEngine();
+        gate.projection().close();
         NodeDatabase.close(database);
     }
 

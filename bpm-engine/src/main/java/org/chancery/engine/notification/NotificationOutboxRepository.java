@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.engine.NotificationService.DeliveryStatus;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_NOTIFICATION_OUTBOX}, which has one row per notification and channel and never contains addresses. */
@@ -63,6 +64,7 @@ record NotificationOutboxRepository(Connection connection) {
     }
 
     boolean isClaimed(Item item, String claimId) {
+        new CaseRepository(connection).findByNumber(item.caseNumber()); // it may have been archived since the claim
         return Jdbc.strings(
                         connection,
                         "select CLAIM_ from CH_NOTIFICATION_OUTBOX" + BY_KEY,

@@ -10,7 +10,9 @@ import java.util.Optional;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.NotificationService.CaseNotification;
 import org.chancery.engine.NotificationService.Kind;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_NOTIFICATION}. Callers must lock the case before adding a notification, so that numbers are unique. */
@@ -61,9 +63,10 @@ record NotificationRepository(Connection connection) {
 
     /** Locks the case row and returns when its legal clock was paused, if it is paused. */
     Optional<Instant> lockCase(String caseNumber) {
+        new CaseRepository(connection).lock(caseNumber);
         return Jdbc.query(
                         connection,
-                        "select PAUSED_AT_ from CH_CASE where NUMBER_ = ? for update",
+                        "select PAUSED_AT_ from CH_CASE where NUMBER_ = ?",
                         row -> Jdbc.instant(row, "PAUSED_AT_"),
                         caseNumber)
                 .getFirst();
@@ -179,13 +182,8 @@ record NotificationRepository(Connection connection) {
     }
 
     List<CaseNotification> findByApplicant(String applicant, int limit) {
-        return Jdbc.query(
-                connection,
-                SELECT + "n.APPLICANT_ = ? order by n.AT_ desc, n.CASE_NUMBER_ desc, n.NUMBER_ desc"
-                        + " fetch first ? rows only",
-                this::mapRow,
-                applicant,
-                limit);
+        return queryAllCases(
+                "n.APPLICANT_ = ? order by n.AT_ desc, n.CASE_NUMBER_ desc, n.NUMBER_ desc limit ?", applicant, limit);
     }
 
     CaseNotification get(String caseNumber, int number) {
@@ -194,19 +192,27 @@ record NotificationRepository(Connection connection) {
     }
 
     List<CaseNotification> findUnread(String applicant) {
-        return Jdbc.query(connection, SELECT + "n.APPLICANT_ = ? and n.READ_AT_ is null", this::mapRow, applicant);
+        return queryAllCases("n.APPLICANT_ = ? and n.READ_AT_ is null order by n.CASE_NUMBER_", applicant);
+    }
+
+    private List<CaseNotification> queryAllCases(String condition, Object... values) {
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(
+                        projection, SELECT + condition, new NotificationRepository(projection)::mapRow, values));
     }
 
     int countUnread(String applicant) {
-        return Jdbc.query(
-                        connection,
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(
+                        projection,
                         "select count(*) from CH_NOTIFICATION where APPLICANT_ = ? and READ_AT_ is null",
                         row -> row.getInt(1),
-                        applicant)
+                        applicant))
                 .getFirst();
     }
 
     void markRead(CaseNotification notification, Instant at) {
+        lockCase(notification.caseNumber());
         Jdbc.update(
                 connection,
                 "update CH_NOTIFICATION set READ_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",

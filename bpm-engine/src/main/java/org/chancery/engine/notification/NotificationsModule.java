@@ -14,6 +14,7 @@ import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.persistence.CaseTable;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -89,5 +90,12 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
                     caseNumber,
                     e.code());
         }
+    }
+
+    @Override
+    public List<CaseTable> caseTables() {
+        return List.of(
+                CaseTable.byNumber("CH_NOTIFICATION", "CASE_NUMBER_"),
+                CaseTable.byNumber("CH_NOTIFICATION_OUTBOX", "CASE_NUMBER_").pendingWhile("NEXT_AT_ is not null"));
     }
 }

@@ -1,13 +1,11 @@
 package org.chancery.engine.persistence;
 
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.GateTransaction;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
@@ -77,12 +75,7 @@ public record CaseEventRecorder(Connection connection, String rootId) {
 
     /** Adds a transition, with or without a case, to the current transaction's record. */
     public static void annotate(Connection connection, BusinessTransition transition) {
-        try {
-            if (connection.isWrapperFor(GateTransaction.class)) {
-                connection.unwrap(GateTransaction.class).annotate(transition);
-            }
-        } catch (SQLException e) {
-            throw new EngineException.Failed(String.valueOf(e.getMessage()), e);
-        }
+        transition.root().ifPresent(new CaseRepository(connection)::findByRoot); // the record needs the case's rows
+        GateTransaction.of(connection).ifPresent(transaction -> transaction.annotate(transition));
     }
 }

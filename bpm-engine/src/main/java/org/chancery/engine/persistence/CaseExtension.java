@@ -19,6 +19,11 @@ public interface CaseExtension extends EngineModule {
         return EngineModules.implementing(CaseExtension.class);
     }
 
+    /** Returns the module's tables whose rows are archived with their case. */
+    default List<CaseTable> caseTables() {
+        return List.of();
+    }
+
     /** Called while a case starts. */
     default void onCaseStarted(String caseNumber, InstantSource clock) {}
 

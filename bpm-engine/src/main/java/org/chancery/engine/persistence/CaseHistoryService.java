@@ -1,33 +1,38 @@
 package org.chancery.engine.persistence;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Date;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.operaton.bpm.engine.HistoryService;
+import org.chancery.engine.rowimage.HistoricRowSet;
+import org.chancery.engine.rowimage.HistoricRowSet.Row;
 import org.operaton.bpm.engine.ProcessEngine;
-import org.operaton.bpm.engine.history.HistoricProcessInstance;
-import org.operaton.bpm.engine.history.HistoricTaskInstance;
-import org.operaton.bpm.engine.history.UserOperationLogEntry;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.operaton.bpm.engine.impl.persistence.entity.ByteArrayEntity;
+import org.operaton.bpm.engine.impl.persistence.entity.HistoricVariableInstanceEntity;
 import org.operaton.bpm.engine.impl.pvm.runtime.ActivityInstanceState;
 
 /**
- * The only reader of Operaton's history. Instance methods use Operaton's queries, which join the current transaction if
- * there is one. Static methods use SQL, or return an SQL fragment for a query over many cases, in which {@code c} is
- * {@code CH_CASE}. The caller checks permissions.
+ * Reads the history of open and archived cases. It is rebuilt from the case's records in the ledger, so decisions may
+ * rely on it. It lacks the current transaction's changes. Instance methods join the current transaction if there is
+ * one. The caller checks permissions.
  */
 public record CaseHistoryService(ProcessEngine engine) {
+
+    private static final String PROCESSES = "ACT_HI_PROCINST";
+    private static final String ACTIVITIES = "ACT_HI_ACTINST";
+    private static final String TASKS = "ACT_HI_TASKINST";
+    private static final String PROCESS = "PROC_INST_ID_";
+    private static final String DEFINITION = "PROC_DEF_ID_";
+
+    /** The condition for a cancelled activity instance in {@link #steps}. */
+    public static final String CANCELLED = "ACT_INST_STATE_ = " + ActivityInstanceState.CANCELED.getStateCode();
 
     /** A running or ended process instance. */
     public record HistoricProcess(String id, String definitionId, String definitionKey, boolean ended) {}
@@ -55,233 +60,239 @@ public record CaseHistoryService(ProcessEngine engine) {
      *
      * @param due its task's due date, unless that is one of the case's deadlines
      */
-    public record OpenActivity(String root, String id, String parent, String element, Optional<Instant> due) {}
+    public record OpenActivity(String id, String parent, String element, Optional<Instant> due) {}
+
+    /** A person or a group that has or had a task; the other is {@code null}. */
+    public record Participant(String person, String group) {}
+
+    private static HistoricRowSet read(Connection connection, String rootId) {
+        CaseArchive archive = CaseArchive.of(connection);
+        return archive.readHistory(rootId, new CaseLeafRepository(archive.database()).findByRoot(rootId));
+    }
+
+    private <T> T run(Function<Connection, T> query) {
+        return new TransactionRunner((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration())
+                .run(query);
+    }
 
     /** Returns the root process instance of an existing case. */
     public HistoricProcess rootProcess(String caseNumber) {
-        var root = history()
-                .createHistoricProcessInstanceQuery()
-                .processInstanceBusinessKey(caseNumber)
-                .rootProcessInstances()
-                .singleResult();
-        return new HistoricProcess(
-                root.getId(), root.getProcessDefinitionId(), root.getProcessDefinitionKey(), root.getEndTime() != null);
+        return run(connection -> {
+            String root = new CaseRepository(connection)
+                    .findSummary(caseNumber)
+                    .orElseThrow()
+                    .rootId();
+            Row process = read(connection, root)
+                    .select(PROCESSES, "ID_", root)
+                    .findFirst()
+                    .orElseThrow();
+            return new HistoricProcess(
+                    root, process.text(DEFINITION), process.text("PROC_DEF_KEY_"), process.has("END_TIME_"));
+        });
     }
 
-    /** Returns the activity instances of a process instance, with times in epoch milliseconds. */
+    /** Returns the activity instances of a root process instance or a running one, with times in epoch milliseconds. */
     public List<ActivityRun> findActivities(String processId) {
-        return history().createHistoricActivityInstanceQuery().processInstanceId(processId).list().stream()
+        return run(connection -> {
+            String root = Jdbc.first(
+                            connection,
+                            "select ROOT_PROC_INST_ID_ from ACT_RU_EXECUTION where ID_ = ?",
+                            row -> row.getString(1),
+                            processId)
+                    .orElse(processId);
+            return activities(read(connection, root), processId);
+        });
+    }
+
+    /** Returns the activity instances of a process instance in these rows. */
+    public static List<ActivityRun> activities(HistoricRowSet rows, String processId) {
+        return rows.select(ACTIVITIES, PROCESS, processId)
                 .map(activity -> new ActivityRun(
-                        activity.getActivityId(),
-                        activity.getStartTime().getTime(),
-                        Optional.ofNullable(activity.getEndTime())
-                                .filter(end -> !activity.isCanceled())
-                                .map(Date::getTime)))
+                        activity.text("ACT_ID_"),
+                        activity.millis("START_TIME_"),
+                        activity.has("END_TIME_") && !isCancelled(activity)
+                                ? Optional.of(activity.millis("END_TIME_"))
+                                : Optional.empty()))
                 .toList();
     }
 
-    /** Returns the latest values of a process instance's variables, which may be {@code null}. */
-    public Map<String, Object> findVariables(String processId) {
-        Map<String, Object> variables = new HashMap<>();
-        var query = history().createHistoricVariableInstanceQuery().processInstanceId(processId);
-        query.disableBinaryFetching().list().forEach(one -> variables.put(one.getName(), one.getValue()));
-        return variables;
+    private static boolean isCancelled(Row activity) {
+        return activity.number("ACT_INST_STATE_") == ActivityInstanceState.CANCELED.getStateCode();
     }
 
-    /** Returns a variable's value from the first scope of the process instance in which it is not {@code null}. */
-    public Optional<Object> findVariable(String processId, String name) {
-        return history()
-                .createHistoricVariableInstanceQuery()
-                .processInstanceId(processId)
-                .variableName(name)
-                .list()
-                .stream()
-                .flatMap(variable -> Stream.ofNullable(variable.getValue()))
-                .findFirst();
+    /** Returns the latest values of a root process instance's variables, which may be {@code null}. */
+    public Map<String, Object> findVariables(String rootId) {
+        return run(connection -> findVariables(connection, rootId));
+    }
+
+    /** See {@link #findVariables(String)}. */
+    public static Map<String, Object> findVariables(Connection connection, String rootId) {
+        HistoricRowSet rows = read(connection, rootId);
+        Map<String, Object> values = new HashMap<>();
+        variables(rows, rootId).forEach(variable -> values.put(variable.text("NAME_"), value(rows, variable)));
+        return values;
+    }
+
+    /** Returns a variable's value from the first scope of a root process instance in which it is not {@code null}. */
+    public Optional<Object> findVariable(String rootId, String name) {
+        return run(connection -> {
+            HistoricRowSet rows = read(connection, rootId);
+            return variables(rows, rootId)
+                    .filter(variable -> variable.text("NAME_").equals(name))
+                    .flatMap(variable -> Stream.ofNullable(value(rows, variable)))
+                    .findFirst();
+        });
+    }
+
+    /** Returns the variables of a process instance in these rows that were not deleted, oldest first. */
+    public static Stream<Row> variables(HistoricRowSet rows, String processId) {
+        return rows.select("ACT_HI_VARINST", PROCESS, processId)
+                .filter(variable -> !variable.text("STATE_").equals("DELETED"));
+    }
+
+    private static Object value(HistoricRowSet rows, Row row) {
+        HistoricVariableInstanceEntity variable = new HistoricVariableInstanceEntity();
+        variable.setSerializerName(row.text("VAR_TYPE_"));
+        variable.setTextValue((String) row.value("TEXT_"));
+        variable.setTextValue2((String) row.value("TEXT2_"));
+        variable.setLongValue((Long) row.value("LONG_"));
+        variable.setDoubleValue((Double) row.value("DOUBLE_"));
+        rows.select("ACT_GE_BYTEARRAY", "ID_", row.text("BYTEARRAY_ID_"))
+                .forEach(bytes -> variable.setByteArrayValue(
+                        new ByteArrayEntity(bytes.text("NAME_"), (byte[]) bytes.value("BYTES_"))));
+        return variable.getValue();
     }
 
     public Optional<EndedTask> findEndedTask(String taskId) {
-        var query = history().createHistoricTaskInstanceQuery().taskId(taskId);
-        return Optional.ofNullable(query.singleResult())
-                .filter(task -> task.getEndTime() != null)
-                .map(CaseHistoryService::toEndedTask);
+        return run(connection -> findRootOfTask(connection, taskId)
+                .flatMap(root ->
+                        read(connection, root).select(TASKS, "ID_", taskId).findFirst())
+                .filter(task -> task.has("END_TIME_"))
+                .map(CaseHistoryService::toEndedTask));
     }
 
     /** Returns the completed user tasks in all of a case's processes. */
     public List<EndedTask> findCompletedTasks(String rootId) {
-        var query = history().createHistoricTaskInstanceQuery().rootProcessInstanceId(rootId);
-        return query.taskDeleteReason("completed").list().stream()
+        return run(connection -> completedTasks(connection, rootId)
                 .map(CaseHistoryService::toEndedTask)
-                .toList();
+                .toList());
     }
 
-    private static EndedTask toEndedTask(HistoricTaskInstance task) {
+    private static Stream<Row> completedTasks(Connection connection, String rootId) {
+        return read(connection, rootId).select(TASKS, "DELETE_REASON_", "completed");
+    }
+
+    private static EndedTask toEndedTask(Row task) {
         return new EndedTask(
-                task.getRootProcessInstanceId(),
-                task.getProcessDefinitionId(),
-                task.getTaskDefinitionKey(),
-                Optional.ofNullable(task.getAssignee()),
-                task.getEndTime().toInstant());
+                task.text("ROOT_PROC_INST_ID_"),
+                task.text(DEFINITION),
+                task.text("TASK_DEF_KEY_"),
+                Optional.ofNullable((String) task.value("ASSIGNEE_")),
+                Instant.ofEpochMilli(task.millis("END_TIME_")));
     }
 
     /** Returns the person who requested a deployment; empty if the node itself deployed it. */
     public Optional<String> findDeployer(String deploymentId) {
-        var query = history().createUserOperationLogQuery().deploymentId(deploymentId);
-        return query.operationType(UserOperationLogEntry.OPERATION_TYPE_CREATE).list().stream()
-                .map(UserOperationLogEntry::getUserId)
-                .findFirst();
+        String sql = "select USER_ID_ from ACT_HI_OP_LOG where DEPLOYMENT_ID_ = ? and OPERATION_TYPE_ = 'Create'";
+        return run(connection -> Jdbc.first(connection, sql, row -> row.getString(1), deploymentId));
     }
 
-    private HistoryService history() {
-        return engine.getHistoryService();
-    }
-
-    /** Returns the root process instance id of a current or past task. */
+    /** Returns the root process instance id of a current or past task, according to the projection. */
     public static Optional<String> findRootOfTask(Connection connection, String taskId) {
         String sql = "select ROOT_PROC_INST_ID_ from ACT_HI_TASKINST where ID_ = ? and ROOT_PROC_INST_ID_ is not null";
-        return Jdbc.query(connection, sql, row -> row.getString(1), taskId).stream()
-                .findFirst();
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.first(projection, sql, row -> row.getString(1), taskId));
     }
 
     /** Returns the definition ids of a case's running and ended processes. */
     public static List<String> findDefinitions(Connection connection, String rootId) {
-        String sql = "select distinct PROC_DEF_ID_ from ACT_HI_PROCINST where ROOT_PROC_INST_ID_ = ?";
-        return Jdbc.query(connection, sql, row -> row.getString(1), rootId);
+        return read(connection, rootId)
+                .select(PROCESSES)
+                .map(process -> process.text(DEFINITION))
+                .distinct()
+                .toList();
     }
 
-    /** Returns the steps that any of a case's processes has reached, without this transaction's changes. */
+    /** Returns the steps that any of a case's processes has reached. */
     public static List<StepRef> findReachedSteps(Connection connection, String rootId) {
-        return Jdbc.query(
-                connection,
-                "select distinct PROC_DEF_ID_, ACT_ID_, ACT_INST_STATE_ from ACT_HI_ACTINST where ROOT_PROC_INST_ID_ = ?",
-                row -> new StepRef(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getInt(3) == ActivityInstanceState.CANCELED.getStateCode()),
-                rootId);
+        return read(connection, rootId)
+                .select(ACTIVITIES)
+                .map(activity ->
+                        new StepRef(activity.text(DEFINITION), activity.text("ACT_ID_"), isCancelled(activity)))
+                .distinct()
+                .toList();
     }
 
     public static List<TaskPerformer> findPerformers(Connection connection, String rootId) {
-        return Jdbc.query(
-                connection,
-                "select PROC_DEF_KEY_, TASK_DEF_KEY_, ASSIGNEE_ from ACT_HI_TASKINST where ROOT_PROC_INST_ID_ = ?"
-                        + " and DELETE_REASON_ = 'completed' and ASSIGNEE_ is not null",
-                row -> new TaskPerformer(row.getString(1), row.getString(2), row.getString(3)),
-                rootId);
+        return completedTasks(connection, rootId)
+                .filter(task -> task.has("ASSIGNEE_"))
+                .map(task -> new TaskPerformer(
+                        task.text("PROC_DEF_KEY_"), task.text("TASK_DEF_KEY_"), task.text("ASSIGNEE_")))
+                .toList();
     }
 
-    /** Returns a mutable map of the variables of a process instance that are stored as text. */
-    public static Map<String, String> findTextVariables(Connection connection, String processId) {
+    public static List<Participant> findParticipants(Connection connection, String rootId) {
+        return read(connection, rootId)
+                .select("ACT_HI_IDENTITYLINK")
+                .map(link -> new Participant((String) link.value("USER_ID_"), (String) link.value("GROUP_ID_")))
+                .toList();
+    }
+
+    /** Returns a mutable map of the variables of a root process instance that are stored as text. */
+    public static Map<String, String> findTextVariables(Connection connection, String rootId) {
         Map<String, String> texts = new HashMap<>();
-        String sql = "select NAME_, TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and TEXT_ is not null";
-        Jdbc.query(connection, sql, row -> texts.put(row.getString(1), row.getString(2)), processId);
+        read(connection, rootId)
+                .select("ACT_HI_VARINST", PROCESS, rootId)
+                .filter(variable -> variable.has("TEXT_"))
+                .forEach(variable -> texts.put(variable.text("NAME_"), variable.text("TEXT_")));
         return texts;
     }
 
-    /** Returns each text that a variable of the applicant's case has had, and when it was first set, oldest first. */
-    public static <T> List<T> findValues(
-            Connection connection, String number, String applicant, String name, BiFunction<String, Instant, T> value) {
-        return Jdbc.query(
-                connection,
-                "select d.TEXT_, min(d.TIME_) from CH_CASE c join ACT_HI_DETAIL d on d.PROC_INST_ID_ = c.ROOT_ID_"
-                        + " where c.NUMBER_ = ? and c.APPLICANT_ = ? and d.NAME_ = ? and d.TEXT_ <> ''"
-                        + " group by d.TEXT_ order by min(d.TIME_), d.TEXT_",
-                row -> value.apply(row.getString(1), row.getTimestamp(2).toInstant()),
-                number,
-                applicant,
-                name);
+    /** Returns each text that a variable of a root process instance has had, and when it was first set, oldest first. */
+    public static Map<String, Instant> findValues(Connection connection, String rootId, String name) {
+        Map<String, Instant> values = new LinkedHashMap<>();
+        read(connection, rootId)
+                .select("ACT_HI_DETAIL", PROCESS, rootId)
+                .filter(detail -> detail.text("NAME_").equals(name)
+                        && !detail.text("TEXT_").isEmpty())
+                .sorted(Comparator.<Row>comparingLong(detail -> detail.number("TIME_"))
+                        .thenComparing(detail -> detail.text("TEXT_")))
+                .forEach(detail ->
+                        values.putIfAbsent(detail.text("TEXT_"), Instant.ofEpochMilli(detail.millis("TIME_"))));
+        return values;
     }
 
     /**
-     * Finds the active instances in all of an applicant's cases with one query.
+     * Returns the active activity instances of a case's root process.
      *
      * @param moment empty for now
      */
-    public static Stream<OpenActivity> findOpenActivities(
-            Connection connection, String applicant, Optional<Instant> moment) {
+    public static List<OpenActivity> findOpenActivities(
+            Connection connection, CaseEntity file, Optional<Instant> moment) {
         long at = moment.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
-        String sql = "select c.ROOT_ID_, v.ID_, v.PARENT_ACT_INST_ID_, v.ACT_ID_, v.START_TIME_, v.END_TIME_,"
-                + " t.DUE_DATE_, c.PROMISED_AT_, c.STATUTORY_AT_"
-                + " from CH_CASE c join ACT_HI_ACTINST v on v.PROC_INST_ID_ = c.ROOT_ID_"
-                + " left join ACT_HI_TASKINST t on t.ID_ = v.TASK_ID_"
-                + " where c.APPLICANT_ = ? and c.STARTED_AT_ <= ? and (c.ENDED_AT_ is null or c.ENDED_AT_ > ?)"
-                + (moment.isEmpty() ? " and v.END_TIME_ is null" : "");
-        return Jdbc.query(connection, sql, row -> readIfOpen(row, at), applicant, at, at).stream()
-                .flatMap(Optional::stream);
-    }
-
-    private static Optional<OpenActivity> readIfOpen(ResultSet row, long at) throws SQLException {
-        Timestamp ended = row.getTimestamp("END_TIME_");
-        if (row.getTimestamp("START_TIME_").getTime() > at || ended != null && ended.getTime() <= at) {
-            return Optional.empty();
-        }
-        List<Long> limits = List.of(row.getLong("PROMISED_AT_"), row.getLong("STATUTORY_AT_"));
-        Optional<Instant> due = Optional.ofNullable(row.getTimestamp("DUE_DATE_"))
-                .filter(date -> !limits.contains(date.getTime()))
-                .map(Timestamp::toInstant);
-        return Optional.of(
-                new OpenActivity(row.getString(1), row.getString(2), row.getString(3), row.getString(4), due));
-    }
-
-    /** See {@link CaseRepository#hasTaskForGroups}. There must be at least one group. */
-    static boolean hasTaskForGroups(Connection connection, String rootId, Collection<String> groups) {
-        List<Object> values = new ArrayList<>(List.of(rootId));
-        String sql = "select l.ID_" + fromCandidateLinks("?", groups, values);
-        return !Jdbc.query(connection, sql, row -> row.getString(1), values.toArray())
-                .isEmpty();
-    }
-
-    /**
-     * Returns the condition that a case is within the scope, and one of the scope's groups has or had a task in it.
-     *
-     * @param scope must have at least one group
-     * @param values receives the condition's parameters
-     */
-    public static String handledWithin(WorkScope scope, List<Object> values) {
-        String covered = scope.covers("c", values);
-        return covered + " and exists (select 1" + fromCandidateLinks("c.ROOT_ID_", scope.groups(), values) + ")";
-    }
-
-    private static String fromCandidateLinks(String root, Collection<String> groups, List<Object> values) {
-        values.addAll(groups);
-        return " from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = " + root + " and l.TYPE_ = 'candidate'"
-                + " and l.GROUP_ID_ in (" + String.join(", ", Collections.nCopies(groups.size(), "?")) + ")";
-    }
-
-    /** Returns a join for everyone who has or had a task in the case: {@code l.USER_ID_} or {@code l.GROUP_ID_}. */
-    public static String joinParticipants() {
-        return " join ACT_HI_IDENTITYLINK l on l.ROOT_PROC_INST_ID_ = c.ROOT_ID_";
-    }
-
-    /** Returns an SQL join for a variable of the case's root process. */
-    public static String joinVariable(String alias, String name) {
-        return " join ACT_HI_VARINST %1$s on %1$s.PROC_INST_ID_ = c.ROOT_ID_ and %1$s.EXECUTION_ID_ = c.ROOT_ID_ and %1$s.NAME_ = '%2$s'"
-                .formatted(alias, name);
-    }
-
-    /**
-     * Returns the table and condition for the open activity instances {@code r} that started before a time. The
-     * parameters are the definition id, then an element id and a timestamp for each element.
-     */
-    public static String activitiesOpenSince(int elements) {
-        return "ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and END_TIME_ is null and START_TIME_ < case ACT_ID_"
-                + " when ? then cast(? as timestamp)".repeat(elements) + " end";
-    }
-
-    /**
-     * Returns the table and condition for the activity instances {@code r} that ended in a period. The parameters are
-     * the definition id, the element id and two timestamps.
-     */
-    public static String activitiesEndedBetween() {
-        return "ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and ACT_ID_ = ?"
-                + " and END_TIME_ >= cast(? as timestamp) and END_TIME_ < cast(? as timestamp)";
-    }
-
-    /** Returns the definitions of the processes that a case has started in earlier transactions. */
-    public List<String> findDefinitionIds(String rootId) {
-        return history().createHistoricProcessInstanceQuery().rootProcessInstanceId(rootId).list().stream()
-                .map(HistoricProcessInstance::getProcessDefinitionId)
-                .distinct()
+        List<Optional<Instant>> deadlines = List.of(file.promisedAt(), file.statutoryAt());
+        HistoricRowSet rows = read(connection, file.rootId());
+        return rows.select(ACTIVITIES, PROCESS, file.rootId())
+                .filter(activity -> activity.millis("START_TIME_") <= at
+                        && (!activity.has("END_TIME_") || activity.millis("END_TIME_") > at))
+                .map(activity -> new OpenActivity(
+                        activity.text("ID_"),
+                        activity.text("PARENT_ACT_INST_ID_"),
+                        activity.text("ACT_ID_"),
+                        rows.select(TASKS, "ID_", activity.text("TASK_ID_"))
+                                .filter(task -> task.has("DUE_DATE_"))
+                                .map(task -> Instant.ofEpochMilli(task.millis("DUE_DATE_")))
+                                .filter(due -> !deadlines.contains(Optional.of(due)))
+                                .findFirst()))
                 .toList();
+    }
+
+    /**
+     * Returns the table and condition for the activity instances {@code r} of one step in the
+     * {@linkplain CaseArchive#query projection}. The parameters are the definition id and the element id.
+     * {@code START_TIME_} and {@code END_TIME_} are epoch microseconds.
+     */
+    public static String steps() {
+        return "ACT_HI_ACTINST r where PROC_DEF_ID_ = ? and ACT_ID_ = ?";
     }
 }

@@ -6,19 +6,35 @@ import java.util.Optional;
 import org.chancery.engine.gate.RecordDigests;
 
 /**
- * Maps cases to ledger leaves, using the rows that the commit gate writes with every transaction.
+ * Maps open and archived cases to ledger leaves, using the rows that the commit gate writes with every transaction.
  *
  * @param connection the current transaction's connection
  */
 public record CaseLeafRepository(Connection connection) {
 
+    private record Identity(String number, byte[] salt) {}
+
     /** Returns the case's leaf indexes in ascending order. */
     public List<Long> findByCase(String caseNumber) {
-        return Jdbc.query(
+        List<Long> live = Jdbc.query(
                 connection,
                 "select LEAF_ from CH_LEAF_CASE where CASE_ = ? order by LEAF_",
                 row -> row.getLong(1),
                 caseNumber);
+        return !live.isEmpty()
+                ? live
+                : CaseArchive.of(connection).read("NUMBER_", caseNumber).stream()
+                        .flatMap(rows -> rows.select("CH_LEAF_CASE"))
+                        .map(row -> row.number("LEAF_"))
+                        .sorted()
+                        .toList();
+    }
+
+    /** Like {@link #findByCase}, by root process instance. */
+    List<Long> findByRoot(String rootId) {
+        return findIdentity(rootId)
+                .map(identity -> findByCase(identity.number()))
+                .orElse(List.of());
     }
 
     /** Returns the indexes of deployment leaves from the given one onwards, in ascending order. */
@@ -32,23 +48,29 @@ public record CaseLeafRepository(Connection connection) {
 
     /** Returns the case's salt, from which its commitment salts are derived. It must never be disclosed. */
     public Optional<byte[]> salt(String rootId) {
-        return Jdbc.first(connection, "select SALT_ from CH_CASE_SALT where ROOT_ = ?", row -> row.getBytes(1), rootId);
+        return findIdentity(rootId).map(Identity::salt);
     }
 
     /** Returns the number of the case that a leaf belongs to; empty if it belongs to none or several. */
     public Optional<String> findSingleCase(long leaf) {
-        List<String> cases = Jdbc.strings(connection, "select CASE_ from CH_LEAF_CASE where LEAF_ = ?", leaf);
+        List<String> cases = CaseArchive.of(connection).findCases(leaf);
         return cases.size() == 1 ? Optional.of(cases.getFirst()) : Optional.empty();
     }
 
     /** Returns the case's public pseudonym: 16 bytes of the salt-keyed HMAC-SHA-256 of its number, in base64url. */
     public Optional<String> pseudonym(String rootId) {
-        record Salted(String number, byte[] salt) {}
+        return findIdentity(rootId).map(found -> RecordDigests.pseudonym(found.salt(), found.number()));
+    }
+
+    private Optional<Identity> findIdentity(String rootId) {
         return Jdbc.first(
                         connection,
                         "select NUMBER_, SALT_ from CH_CASE_SALT where ROOT_ = ?",
-                        row -> new Salted(row.getString(1), row.getBytes(2)),
+                        row -> new Identity(row.getString(1), row.getBytes(2)),
                         rootId)
-                .map(found -> RecordDigests.pseudonym(found.salt(), found.number()));
+                .or(() -> CaseArchive.of(connection)
+                        .read("ROOT_ID_", rootId)
+                        .flatMap(rows -> rows.select("CH_CASE_SALT").findFirst())
+                        .map(row -> new Identity(row.text("NUMBER_"), (byte[]) row.value("SALT_"))));
     }
 }

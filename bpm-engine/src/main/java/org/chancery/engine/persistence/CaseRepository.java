@@ -7,21 +7,28 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
+import org.chancery.engine.EngineException;
 
 /**
- * Accesses {@code CH_CASE}. Every write uses the primary key, so its row image can be derived directly.
+ * Accesses {@code CH_CASE}, including archived cases. Every write uses the primary key, so its row image can be derived
+ * directly.
  *
- * @param connection the current transaction's connection
+ * @param connection the current transaction's connection. With the {@linkplain CaseArchive#query projection}'s, the
+ *     methods that read one case lock and restore nothing.
  */
 public record CaseRepository(Connection connection) {
 
     private static final int MAX_SCANNED_AT_ONCE = 5_000;
 
+    private static final int MAX_RESTORE_ATTEMPTS = 5;
     private static final int MAX_JURISDICTION_LENGTH = 64;
     private static final String JOINED_BY = "NUMBER_ in (select CASE_NUMBER_ from CH_PARTY where PERSON_ID_ = ?)";
 
@@ -61,7 +68,7 @@ public record CaseRepository(Connection connection) {
 
     /** Returns the jurisdiction of a case; empty if its service has none. */
     public Optional<String> findJurisdiction(String number) {
-        return Jdbc.query(
+        return Jdbc.cachedQuery(
                         connection,
                         "select JURISDICTION_ from CH_CASE where NUMBER_ = ? and JURISDICTION_ is not null",
                         row -> row.getString(1),
@@ -77,7 +84,8 @@ public record CaseRepository(Connection connection) {
     /** Returns the person id of the clerk who submitted the case on the applicant's behalf, if one did. */
     public Optional<String> findFiler(String number) {
         String sql = "select FILED_BY_ from CH_CASE where NUMBER_ = ? and FILED_BY_ is not null";
-        return Jdbc.first(connection, sql, row -> row.getString(1), number);
+        return Jdbc.cachedQuery(connection, sql, row -> row.getString(1), number).stream()
+                .findFirst();
     }
 
     public void updateTitle(String number, String title) {
@@ -103,21 +111,82 @@ public record CaseRepository(Connection connection) {
 
     /** Locks the case's row until the transaction ends. */
     public void lock(String number) {
-        Jdbc.strings(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", number);
+        if (!Jdbc.exists(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", number)) {
+            findByNumber(number);
+        }
     }
 
+    /**
+     * Finds a case, and makes the rows of all its {@linkplain CaseTable tables} available to this transaction. An ended
+     * case is locked until the transaction ends, so a list should use {@link #findSummary} instead.
+     */
     public Optional<CaseEntity> findByNumber(String number) {
-        return findOne("NUMBER_ = ?", number);
+        return load("NUMBER_", number);
     }
 
+    /** Like {@link #findByNumber}. */
     public Optional<CaseEntity> findByRoot(String rootId) {
-        return findOne("ROOT_ID_ = ?", rootId);
+        return load("ROOT_ID_", rootId);
     }
 
+    private Optional<CaseEntity> load(String column, String value) {
+        Optional<CaseEntity> found = findOne(column + " = ?", value);
+        if (found.filter(open -> open.endedAt().isEmpty()).isPresent() || !CaseArchive.isDatabase(connection)) {
+            return found;
+        }
+        String locking = column + " = ? for update"; // prevents archiving
+        found = found.flatMap(ended -> findOne(locking, value));
+        for (int attempt = 1; found.isEmpty() && archive().restore(column, value); attempt++) {
+            if (attempt == MAX_RESTORE_ATTEMPTS) {
+                throw new EngineException.NotCurrent(null);
+            }
+            found = findOne(locking, value);
+        }
+        return found;
+    }
+
+    /** Finds only the row of a case. Its other rows may be archived. */
+    public Optional<CaseEntity> findSummary(String number) {
+        return findOne("NUMBER_ = ?", number)
+                .or(() -> findArchived("NUMBER_ = ?", number).stream().findFirst());
+    }
+
+    /** Like {@link #findSummary}. */
     public Optional<CaseEntity> findByIdempotencyKey(String hash) {
-        return findOne("IDEMPOTENCY_KEY_ = ?", hash);
+        return findOne("IDEMPOTENCY_KEY_ = ?", hash)
+                .or(() -> findArchived("IDEMPOTENCY_KEY_ = ?", hash).stream().findFirst());
     }
 
+    private List<CaseEntity> findArchived(String condition, String value) {
+        return archive()
+                .queryArchived(projection -> new CaseRepository(projection)
+                        .findAll(
+                                condition
+                                        + " and ROOT_ID_ in (select a.ROOT_ID_ from ARCHIVED_CASE a where a.ROOT_ID_ = CH_CASE.ROOT_ID_)",
+                                value));
+    }
+
+    /** A case that is archived between the two queries is found by the second. */
+    private List<CaseEntity> findIncludingArchived(String condition, String value) {
+        Map<String, CaseEntity> found = new LinkedHashMap<>();
+        findAll(condition, value).forEach(live -> found.put(live.number(), live));
+        findArchived(condition, value).forEach(archived -> found.putIfAbsent(archived.number(), archived));
+        return List.copyOf(found.values());
+    }
+
+    private CaseArchive archive() {
+        return CaseArchive.of(connection);
+    }
+
+    /** Returns whether the person has applied for anything. */
+    public boolean isApplicant(String personId) {
+        String sql = "select NUMBER_ from CH_CASE where APPLICANT_ = ? limit 1";
+        return !archive()
+                .queryWithDatabase(source -> Jdbc.strings(source, sql, personId))
+                .isEmpty();
+    }
+
+    /** Finds open cases. */
     public List<CaseEntity> findByRoots(Collection<String> rootIds) {
         return rootIds.isEmpty()
                 ? List.of()
@@ -135,6 +204,12 @@ public record CaseRepository(Connection connection) {
      * @param query part of the number or title, case-insensitive; empty for all
      */
     public List<CaseEntity> findVisibleTo(Actor actor, List<WorkScope> scopes, String query, int offset, int limit) {
+        return archive()
+                .query(projection ->
+                        new CaseRepository(projection).queryVisibleTo(actor, scopes, query, offset, limit));
+    }
+
+    private List<CaseEntity> queryVisibleTo(Actor actor, List<WorkScope> scopes, String query, int offset, int limit) {
         List<Object> values = new ArrayList<>(List.of(actor.personId()));
         StringBuilder conditions = new StringBuilder();
         // Without this rare condition, a citizen's query uses the index of applicants.
@@ -148,7 +223,7 @@ public record CaseRepository(Connection connection) {
         }
         for (WorkScope scope : scopes) {
             if (!scope.groups().isEmpty()) {
-                conditions.append(" or " + CaseHistoryService.handledWithin(scope, values));
+                conditions.append(" or " + scope.handles("c", values));
             }
         }
         // Vetoes are not SQL, so the offset counts the cases that remain after them.
@@ -174,37 +249,71 @@ public record CaseRepository(Connection connection) {
         return found;
     }
 
-    /** Returns all cases of an applicant, in no particular order. */
+    /** Returns all cases of an applicant, in no particular order, as {@link #findSummary} does. */
     public List<CaseEntity> findByApplicant(String applicant) {
-        return Jdbc.query(connection, "select * from CH_CASE where APPLICANT_ = ?", CaseRepository::mapRow, applicant);
+        return findIncludingArchived("APPLICANT_ = ?", applicant);
     }
 
     /** Returns all cases that a person has joined as a party, in no particular order. */
     public List<CaseEntity> findByParty(String personId) {
-        return Jdbc.query(connection, "select * from CH_CASE where " + JOINED_BY, CaseRepository::mapRow, personId);
+        return findIncludingArchived(JOINED_BY, personId);
     }
 
     /** Returns the number of the applicant's oldest case with a personal field about them, a document or a comment. */
     public Optional<String> findOldestWithPersonalData(String applicant) {
-        return findOne(
-                        "APPLICANT_ = ? and (exists (select 1 from CH_FIELD where CASE_NUMBER_ = NUMBER_"
-                                + " and PERSON_ID_ = APPLICANT_)"
-                                + " or exists (select 1 from CH_DOCUMENT where CASE_NUMBER_ = NUMBER_)"
-                                + " or exists (select 1 from CH_COMMENT where CASE_NUMBER_ = NUMBER_))"
-                                + " order by STARTED_AT_, NUMBER_",
-                        applicant)
+        return findByApplicant(applicant).stream()
+                .sorted(Comparator.comparing(CaseEntity::startedAt).thenComparing(CaseEntity::number))
+                .filter(this::hasPersonalData)
+                .findFirst()
                 .map(CaseEntity::number);
+    }
+
+    private boolean hasPersonalData(CaseEntity file) {
+        String condition = "NUMBER_ = ? and (exists (select 1 from CH_FIELD where CASE_NUMBER_ = NUMBER_"
+                + " and PERSON_ID_ = APPLICANT_)"
+                + " or exists (select 1 from CH_DOCUMENT where CASE_NUMBER_ = NUMBER_)"
+                + " or exists (select 1 from CH_COMMENT where CASE_NUMBER_ = NUMBER_))";
+        return findOne(condition, file.number()).isPresent()
+                || archive()
+                        .read("NUMBER_", file.number())
+                        .filter(rows -> rows.select("CH_FIELD", "PERSON_ID_", file.applicant())
+                                        .findAny()
+                                        .isPresent()
+                                || rows.select("CH_DOCUMENT").findAny().isPresent()
+                                || rows.select("CH_COMMENT").findAny().isPresent())
+                        .isPresent();
     }
 
     /** Returns a page of all cases, newest first; see {@link #findVisibleTo}. */
     public List<CaseEntity> findAll(String query, int offset, int limit) {
-        return page(
-                "1 = 1", new ArrayList<>(), query, Math.max(offset, 0), Math.clamp(limit, 0, CaseService.MAX_RESULTS));
+        return archive()
+                .query(projection -> new CaseRepository(projection)
+                        .page(
+                                "1 = 1",
+                                new ArrayList<>(),
+                                query,
+                                Math.max(offset, 0),
+                                Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
     }
 
     /** Returns whether one of the groups has or had a task in the case. */
     public boolean hasTaskForGroups(String rootId, Collection<String> groups) {
-        return !groups.isEmpty() && CaseHistoryService.hasTaskForGroups(connection, rootId, groups);
+        return !groups.isEmpty()
+                && !Collections.disjoint(
+                        groups,
+                        Jdbc.strings(connection, "select GROUP_ from CH_CASE_GROUP where ROOT_ID_ = ?", rootId));
+    }
+
+    /** Notes that a task of the case was offered to a group. */
+    public void addGroup(String rootId, String group, String taskId) {
+        if (!hasTaskForGroups(rootId, List.of(group))) {
+            Jdbc.update(
+                    connection,
+                    "insert into CH_CASE_GROUP (ROOT_ID_, GROUP_, TASK_ID_) values (?, ?, ?)",
+                    rootId,
+                    group,
+                    taskId);
+        }
     }
 
     /** Returns the error code with which a module {@linkplain CaseExtension#vetoAccess vetoes} the user's access. */
@@ -221,19 +330,21 @@ public record CaseRepository(Connection connection) {
             String pattern = "%" + query.strip().toLowerCase(Locale.ROOT).replaceAll("([!%_])", "!$1") + "%";
             values.addAll(List.of(pattern, pattern));
         }
-        values.addAll(List.of(offset, limit));
+        values.addAll(List.of(limit, offset));
         return Jdbc.query(
                 connection,
                 "select c.* from CH_CASE c where " + condition + filter
-                        + " order by c.STARTED_AT_ desc, c.NUMBER_ desc offset ? rows fetch next ? rows only",
+                        + " order by c.STARTED_AT_ desc, c.NUMBER_ desc limit ? offset ?",
                 CaseRepository::mapRow,
                 values.toArray());
     }
 
     private Optional<CaseEntity> findOne(String condition, String value) {
-        return Jdbc.query(connection, "select * from CH_CASE where " + condition, CaseRepository::mapRow, value)
-                .stream()
-                .findFirst();
+        return findAll(condition, value).stream().findFirst();
+    }
+
+    private List<CaseEntity> findAll(String condition, String value) {
+        return Jdbc.cachedQuery(connection, "select * from CH_CASE where " + condition, CaseRepository::mapRow, value);
     }
 
     private static String placeholders(int count) {

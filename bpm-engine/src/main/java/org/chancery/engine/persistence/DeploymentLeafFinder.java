@@ -46,6 +46,11 @@ public final class DeploymentLeafFinder {
         return OptionalLong.empty();
     }
 
+    /** Returns a leaf before which all records are older than this time. */
+    public long findEarliestFrom(Instant time) {
+        return firstAfter(time.minus(TOLERANCE), ledger.head().size());
+    }
+
     private long firstAfter(Instant time, long size) {
         long low = 0;
         long high = size;

@@ -33,7 +33,7 @@ public record ErasureRepository(Connection connection) {
 
     /** Locks the case against concurrent decisions until the transaction ends. */
     public void lockCase(String caseNumber) {
-        Jdbc.strings(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", caseNumber);
+        new CaseRepository(connection).lock(caseNumber);
     }
 
     /** Locks the erasure against concurrent decisions until the transaction ends. */
@@ -127,10 +127,9 @@ public record ErasureRepository(Connection connection) {
 
     /** Like {@link #findAll}, limited to erasures that the person requested or in whose case they are the applicant. */
     public List<Erasure> findConcerning(String person) {
-        return findForDisplay(
-                "REQUESTED_BY_ = ? or CASE_NUMBER_ in (select NUMBER_ from CH_CASE where APPLICANT_ = ?)",
-                person,
-                person);
+        String[] own = new CaseRepository(connection)
+                .findByApplicant(person).stream().map(CaseEntity::number).toArray(String[]::new);
+        return findForDisplay("REQUESTED_BY_ = ? or CASE_NUMBER_ = any(?)", person, own);
     }
 
     private List<Erasure> findWhere(String condition, Object... values) {

@@ -8,12 +8,15 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitRejectedException;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
+import org.chancery.engine.gate.GateTransaction;
 
 /**
  * Runs SQL with positional parameters: strings, longs, {@link Instant} (as epoch milliseconds), bytes and empty
@@ -48,6 +51,17 @@ public final class Jdbc {
         } catch (SQLException e) {
             throw translate(e);
         }
+    }
+
+    /**
+     * Like {@link #query}, for a query that one command repeats; see {@link GateTransaction#cached}. The same SQL must
+     * always be used with the same reader.
+     */
+    public static <T> List<T> cachedQuery(Connection connection, String sql, RowReader<T> row, String value) {
+        Supplier<List<T>> query = () -> Collections.unmodifiableList(query(connection, sql, row, value));
+        return GateTransaction.of(connection)
+                .map(transaction -> transaction.cached(Arrays.asList(sql, value), query))
+                .orElseGet(query);
     }
 
     /** Returns the first row of the result, if any. */
@@ -107,6 +121,7 @@ public final class Jdbc {
             case Timestamp time -> statement.setTimestamp(position, time);
             case Long number -> statement.setLong(position, number);
             case Integer number -> statement.setInt(position, number);
+            case String[] texts -> statement.setObject(position, texts);
             case byte[] bytes -> statement.setBytes(position, bytes);
             default -> statement.setString(position, value.toString());
         }

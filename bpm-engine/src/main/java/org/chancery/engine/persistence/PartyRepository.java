@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Accesses {@code CH_PARTY}. Writers must {@linkplain CaseRepository#lock lock} the case.
@@ -19,7 +20,8 @@ public record PartyRepository(Connection connection) {
     public Map<String, String> findJoined(String caseNumber) {
         Map<String, String> persons = new TreeMap<>();
         String sql = "select PARTY_, PERSON_ID_ from CH_PARTY where CASE_NUMBER_ = ? and PERSON_ID_ is not null";
-        Jdbc.query(connection, sql, row -> persons.put(row.getString(1), row.getString(2)), caseNumber);
+        Jdbc.cachedQuery(connection, sql, row -> Map.entry(row.getString(1), row.getString(2)), caseNumber)
+                .forEach(party -> persons.put(party.getKey(), party.getValue()));
         return persons;
     }
 
@@ -49,11 +51,24 @@ public record PartyRepository(Connection connection) {
 
     /** Returns the names of the case's personal fields that are stored under the key of a party that has joined. */
     public List<String> findFieldNames(CaseEntity file) {
-        String sql = "select FIELD_ from CH_FIELD where CASE_NUMBER_ = ? and PERSON_ID_ = ?";
-        return findJoined(file.number()).keySet().stream()
+        Set<String> subjects = findJoined(file.number()).keySet().stream()
                 .map(CaseSubjectIds.of(file)::forSubject)
-                .flatMap(subject -> Jdbc.strings(connection, sql, file.number(), subject).stream())
+                .collect(Collectors.toSet());
+        if (subjects.isEmpty()) {
+            return List.of();
+        }
+        Connection database = CaseArchive.of(connection).database();
+        String sql = "select FIELD_ from CH_FIELD where CASE_NUMBER_ = ? and PERSON_ID_ = ?";
+        List<String> names = subjects.stream()
+                .flatMap(subject -> Jdbc.strings(database, sql, file.number(), subject).stream())
                 .toList();
+        return !names.isEmpty() || file.endedAt().isEmpty()
+                ? names
+                : CaseArchive.of(connection).read("NUMBER_", file.number()).stream()
+                        .flatMap(rows -> rows.select("CH_FIELD"))
+                        .filter(row -> subjects.contains(row.text("PERSON_ID_")))
+                        .map(row -> row.text("FIELD_"))
+                        .toList();
     }
 
     /** Returns how often the party's invitation has been replaced. */

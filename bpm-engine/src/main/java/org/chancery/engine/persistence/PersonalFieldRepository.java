@@ -182,6 +182,7 @@ public record PersonalFieldRepository(Connection connection, SubjectKeyStore key
     }
 
     public List<EncryptedRow> loadRows(String caseNumber) {
+        new CaseRepository(connection).findByNumber(caseNumber); // it may be archived
         return Jdbc.query(
                 connection,
                 "select FIELD_, PERSON_ID_, CIPHERTEXT_ from CH_FIELD where CASE_NUMBER_ = ?",

@@ -53,4 +53,15 @@ public record WorkScope(String personId, Set<String> groups, Set<String> service
         }
         return "(" + condition + ")";
     }
+
+    /**
+     * Like {@link #covers(String, List)}, and one of the scope's groups must have or have had a task in the case. The
+     * scope must have a group.
+     */
+    public String handles(String alias, List<Object> values) {
+        String covered = covers(alias, values);
+        values.addAll(groups);
+        return covered + " and exists (select 1 from CH_CASE_GROUP g where g.ROOT_ID_ = " + alias + ".ROOT_ID_"
+                + " and g.GROUP_ in (" + Jdbc.placeholders(groups.size()) + "))";
+    }
 }

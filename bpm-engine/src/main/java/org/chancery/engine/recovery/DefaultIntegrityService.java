@@ -17,6 +17,7 @@ import org.chancery.engine.TimerSettings;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.cluster.StateHashExchange;
 import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.Ledger;
 
 /** Exposes the integrity scan. Access to differences and row restoration is authorised here for all entry points. */
@@ -92,6 +93,16 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
         return snapshots.flatMap(StateSnapshotWriter::latest);
     }
 
+    /**
+     * Returns whether these complete rows of the database are as the ledger has them.
+     *
+     * @throws EngineException.NotCurrent if the ledger state is unavailable
+     */
+    public boolean matchesLedger(List<RowImage> rows) {
+        scanner.advanceState();
+        return scanner.requireState().contains(rows);
+    }
+
     @Override
     public Status status() {
         return new Status(
@@ -138,7 +149,7 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
         if (rows.isEmpty()) {
             throw new EngineException.NotFound("difference", node);
         }
-        scanner.prepareRestore(); // prepare first, so the gate is closed only while rows are written
+        scanner.advanceState(); // prepare first, so the gate is closed only while rows are written
         restorations.recordByAdministrator(actor, DivergentRow.restoration(node, reason, rows));
         int restored = recovery.runQuiesced(() -> {
             try {

@@ -306,11 +306,11 @@ public final class IntegrityScanner implements AutoCloseable {
     }
 
     /**
-     * Catches up with the ledger, which may take minutes, so that {@link #restore} is fast.
+     * Catches up with the ledger, which may take minutes. Call it first, so that {@link #restore} is fast.
      *
      * @throws EngineException.NotCurrent if the state is currently unavailable
      */
-    void prepareRestore() {
+    void advanceState() {
         try {
             requireState().advanceTo(gate.appliedLeaves().watermark());
         } catch (LedgerStateStore.TamperedException | IllegalStateException | MVStoreException e) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.rowimage.GatedSchema;
@@ -46,8 +47,8 @@ final class LeafImageDecoder {
         Leaf leaf = ledger.leaf(index);
         List<RowImage> images = new ArrayList<>();
         if (leaf.privatePart().length > 0) {
-            PrivatePart part = decrypt(ledger, schema, leaf);
-            images.addAll(part.images());
+            PrivatePart part = decryptChanges(ledger, schema, leaf);
+            images.addAll(part.changes());
             part.cases().forEach(number -> images.add(insertImage(cases, Map.of("CASE_", number, "LEAF_", index))));
         }
         images.add(insertImage(
@@ -61,8 +62,17 @@ final class LeafImageDecoder {
     }
 
     static PrivatePart decrypt(Ledger ledger, GatedSchema schema, Leaf leaf) {
+        return decrypt(ledger, leaf, plain -> PrivatePart.decode(plain, schema));
+    }
+
+    /** Like {@link #decrypt}, but skips the history. */
+    static PrivatePart decryptChanges(Ledger ledger, GatedSchema schema, Leaf leaf) {
+        return decrypt(ledger, leaf, plain -> PrivatePart.decodeWithoutHistory(plain, schema));
+    }
+
+    private static PrivatePart decrypt(Ledger ledger, Leaf leaf, Function<byte[], PrivatePart> decoder) {
         try {
-            return PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), schema);
+            return decoder.apply(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()));
         } catch (IllegalArgumentException | LedgerException.Unreadable e) {
             throw LedgerDivergenceException.unreadable(leaf.index(), e);
         }

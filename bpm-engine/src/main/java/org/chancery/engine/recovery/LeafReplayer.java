@@ -13,6 +13,7 @@ import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.RowImageApplier;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -111,7 +112,7 @@ final class LeafReplayer {
             }
             String kind = LeafImageDecoder.readKind(leaf);
             Optional<PrivatePart> decoded = leaf.privatePart().length > 0
-                    ? Optional.of(LeafImageDecoder.decrypt(ledger, schema, leaf))
+                    ? Optional.of(LeafImageDecoder.decryptChanges(ledger, schema, leaf))
                     : Optional.empty();
             // Marker first: a commit on a broken connection may still be in flight. The conflict then fails this
             // attempt here, instead of looking like a divergence, and the retry finds the marker.
@@ -120,11 +121,31 @@ final class LeafReplayer {
                     new AppendResult(leaf.id(), leaf.index(), leaf.term()),
                     kind,
                     decoded.map(PrivatePart::cases).orElse(List.of()));
-            List<RowImage> images = decoded.map(PrivatePart::images).orElse(List.of());
-            applier.apply(leaf.index(), images);
+            List<RowImage> images = decoded.map(PrivatePart::changes).orElse(List.of());
+            apply(applier, leaf.index(), images);
             images.forEach(image -> touched.add(image.table().name()));
         }
         connection.commit();
         leaves.forEach(leaf -> applied.add(leaf.index()));
+    }
+
+    /** @throws LedgerDivergenceException if an expected row is missing or an unexpected one exists */
+    static void apply(RowImageApplier applier, long leaf, List<RowImage> images) throws SQLException {
+        for (RowImage image : images) {
+            try {
+                if (applier.apply(image) != 1) {
+                    throw new LedgerDivergenceException(leaf, describe(image) + " found no row", null);
+                }
+            } catch (SQLException e) {
+                if (String.valueOf(e.getSQLState()).startsWith("23")) {
+                    throw new LedgerDivergenceException(leaf, describe(image) + ": " + e.getMessage(), e);
+                }
+                throw e;
+            }
+        }
+    }
+
+    private static String describe(RowImage image) {
+        return image.change() + " " + image.table().name() + " " + image.table().formatKey(image.key());
     }
 }

@@ -335,6 +335,14 @@ final class LedgerStateStore implements AutoCloseable {
         return new Row(id, key, row == null ? null : CanonicalRowCodec.decode(table, row));
     }
 
+    /** Returns whether the state has all these complete rows. */
+    synchronized boolean contains(List<RowImage> rows) {
+        return rows.stream()
+                .allMatch(row -> Arrays.equals(
+                        tables.get(row.table().name()).map.get(CanonicalRowCodec.encodeKey(row.table(), row.key())),
+                        CanonicalRowCodec.encode(row.table(), row.values())));
+    }
+
     synchronized long count(TableDefinition table) {
         return tables.get(table.name()).map.sizeAsLong();
     }

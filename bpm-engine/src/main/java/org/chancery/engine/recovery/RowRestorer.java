@@ -9,6 +9,7 @@ import java.util.Set;
 import org.chancery.engine.rowimage.CanonicalRowCodec;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImage.Change;
+import org.chancery.engine.rowimage.RowImageApplier;
 import org.chancery.engine.rowimage.TableDefinition;
 
 /**
@@ -53,7 +54,7 @@ final class RowRestorer {
 
     private boolean restore(RowImageApplier applier, DivergentRow row) throws SQLException {
         try {
-            applier.apply(ledger.size(), correctiveImages(row.table(), row.key()));
+            LeafReplayer.apply(applier, ledger.size(), correctiveImages(row.table(), row.key()));
             connection.commit();
             return true;
         } catch (LedgerDivergenceException rejected) {

@@ -90,10 +90,7 @@ final class TableScanner {
     }
 
     private static void visit(ResultSet rows, TableDefinition table, Visitor visitor) throws SQLException {
-        Object[] values = new Object[table.columns().size()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = table.kind(i).read(rows, i + 1);
-        }
+        Object[] values = table.readRow(rows);
         Object[] key = new Object[table.key().size()];
         for (int i = 0; i < key.length; i++) {
             key[i] = values[table.key().get(i)];

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.chancery.ledger.Sha256;
 
 /**
@@ -29,6 +30,9 @@ public final class GatedSchema {
 
     /** Length in bytes of the fingerprint in every private part. */
     public static final int FINGERPRINT_LENGTH = 4;
+
+    /** Records name the marker tables only when markers are archived or restored. */
+    private static final String MARKER_MODULE = "markers";
 
     private static final String COLUMNS = """
             select table_name, column_name, data_type, column_default from information_schema.columns
@@ -49,11 +53,14 @@ public final class GatedSchema {
     private final Map<String, List<TableDefinition>> byModule;
     private final Map<String, List<byte[]>> moduleFingerprints = new TreeMap<>();
 
-    private GatedSchema(Collection<TableDefinition> tables) {
+    private final List<TableDefinition> markerTables;
+
+    private GatedSchema(Collection<TableDefinition> tables, List<TableDefinition> markerTables) {
+        this.markerTables = markerTables;
         tables.forEach(table -> byName.put(table.name(), table));
         this.tables = List.copyOf(tables);
         fingerprints = fingerprintsByVersion(this.tables);
-        byModule = tables.stream()
+        byModule = Stream.concat(tables.stream(), markerTables.stream())
                 .collect(Collectors.groupingBy(table -> table.id().module()));
         byModule.forEach((module, owned) -> moduleFingerprints.put(module, fingerprintsByVersion(owned)));
     }
@@ -81,7 +88,10 @@ public final class GatedSchema {
      * @throws IllegalStateException if a gated table has no primary key or an unsupported column type
      */
     public static GatedSchema load(Connection connection) throws SQLException {
-        return new GatedSchema(loadTables(connection, GatedSchema::isGated));
+        Map<Boolean, List<TableDefinition>> byGated =
+                loadTables(connection, name -> isGated(name) || isMarkerTable(name)).stream()
+                        .collect(Collectors.partitioningBy(table -> isGated(table.name())));
+        return new GatedSchema(byGated.get(true), byGated.get(false));
     }
 
     /** Loads the definitions of the leaf marker tables. */
@@ -99,7 +109,7 @@ public final class GatedSchema {
                 .sorted(Comparator.comparingInt(
                         name -> columns.get(name).getFirst().since()))
                 .forEachOrdered(name -> {
-                    String module = SchemaModules.ownerOf(name);
+                    String module = isMarkerTable(name) ? MARKER_MODULE : SchemaModules.ownerOf(name);
                     TableId id = new TableId(module, counts.merge(module, 1, Integer::sum) - 1);
                     tables.add(toTable(id, name, columns.get(name), keys.get(name)));
                 });
@@ -162,6 +172,19 @@ public final class GatedSchema {
     /** Finds a gated table by name, ignoring case. */
     public Optional<TableDefinition> find(String name) {
         return Optional.ofNullable(byName.get(upper(name)));
+    }
+
+    /**
+     * Returns a gated table or a marker table.
+     *
+     * @throws java.util.NoSuchElementException if there is no such table
+     */
+    public TableDefinition require(String name) {
+        return find(name)
+                .or(() -> markerTables.stream()
+                        .filter(table -> table.name().equals(name))
+                        .findFirst())
+                .orElseThrow();
     }
 
     /** @throws IndexOutOfBoundsException if there is no such table */

@@ -25,6 +25,12 @@ public record RowImage(TableDefinition table, Change change, Object[] key, int[]
         return new RowImage(table, Change.DELETE, key, NO_COLUMNS, NO_VALUES);
     }
 
+    /** @param values the values of all columns */
+    public static RowImage insert(TableDefinition table, Object[] values) {
+        return new RowImage(
+                table, Change.INSERT, CanonicalRowCodec.keyOf(table, values), table.columnIndexes(), values);
+    }
+
     /** Returns the value written to a column, or {@code null} if it was set to NULL or not written. */
     public Object value(String column) {
         int wanted = table.indexOf(column);

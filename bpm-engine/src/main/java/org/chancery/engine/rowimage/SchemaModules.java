@@ -20,6 +20,8 @@ public final class SchemaModules {
     /** The module that owns every table that no other module creates, including Operaton's. */
     public static final String CORE = "core";
 
+    private static final String DIRECTORY = "org/chancery/engine/schema/";
+
     private static final List<String> MODULES = Stream.concat(
                     Stream.of(CORE),
                     EngineModules.implementing(EngineModule.class).stream().map(EngineModule::id))
@@ -37,6 +39,14 @@ public final class SchemaModules {
         return scripts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(scripts.stream().flatMap(List::stream).toList());
+    }
+
+    /** Returns the statements of each module's {@code projection.sql}, which create its tables in the case projection. */
+    public static List<String> projectionStatements() {
+        return MODULES.stream()
+                .flatMap(module -> SqlScript.read(DIRECTORY + module + "/projection.sql").stream())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the module that owns a table, given its name in upper case. */
@@ -60,6 +70,6 @@ public final class SchemaModules {
     }
 
     private static Optional<List<String>> readScript(String module, int version) {
-        return SqlScript.read("org/chancery/engine/schema/" + module + "/version-" + version + ".sql");
+        return SqlScript.read(DIRECTORY + module + "/version-" + version + ".sql");
     }
 }

@@ -83,6 +83,15 @@ public record TableDefinition(TableId id, String name, List<Column> columns, Lis
         return values;
     }
 
+    /** Reads a row that starts with {@link #allColumns}. */
+    public Object[] readRow(ResultSet row) throws SQLException {
+        Object[] values = new Object[columns.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = kind(i).read(row, i + 1);
+        }
+        return values;
+    }
+
     /** All columns, comma separated, in image order. */
     public String allColumns() {
         return columns.stream().map(Column::name).collect(Collectors.joining(", "));

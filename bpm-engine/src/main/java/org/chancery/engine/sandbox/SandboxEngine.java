@@ -158,6 +158,7 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
     private void restore(SandboxSnapshot snapshot) {
         snapshot.restore(database, ledger);
         keys.clear();
+        gate.projection().clear();
         gate.appliedLeaves().replaceWith(AppliedLeafSet.allBelow(snapshot.leaves()));
         gate.open(SandboxLedger.TERM);
         currentServices = serviceLayer.open(
@@ -187,15 +188,14 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
     }
 
     public Optional<PrivatePart> readPrivatePart(Leaf leaf) {
-        return leaf.privatePart().length == 0
-                ? Optional.empty()
-                : Optional.of(PrivatePart.decode(leaf.privatePart(), gate.schema()));
+        return gate.readPrivatePart(leaf);
     }
 
     @Override
     public void close() {
         try (database;
                 ledger) {
+            gate.projection().close();
             settings.getProcessEngine().close();
         }
     }

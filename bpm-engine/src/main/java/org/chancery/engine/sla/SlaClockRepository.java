@@ -16,6 +16,7 @@ import org.chancery.engine.SlaPolicy;
 import org.chancery.engine.SlaService.Limit;
 import org.chancery.engine.SlaService.Pause;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_CLOCK} and the clock columns of {@code CH_CASE} that lists read. */
@@ -32,7 +33,7 @@ record SlaClockRepository(Connection connection) {
 
     /** Locks the case row, which serialises clock changes and the end of the case. */
     void lock(String number) {
-        Jdbc.query(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", row -> true, number);
+        new CaseRepository(connection).lock(number);
     }
 
     /** Returns the case's clock; empty if it has no deadline. */

@@ -9,8 +9,8 @@ import org.chancery.engine.SlaService;
 import org.chancery.engine.SlaService.Page;
 import org.chancery.engine.SlaService.Watchlist;
 import org.chancery.engine.SlaService.WatchlistEntry;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.WorkScope;
@@ -48,18 +48,21 @@ record SlaWatchlistQuery(Connection connection, SlaStatusReader statusReader) {
             case AT_RISK ->
                 find("PROMISED_AT_", "", RUNNING + " and c.PROMISED_AT_ >= ? and c.AT_RISK_AT_ <= ?", scope, now, now);
             case LATE -> find("PROMISED_AT_", "", "c.ENDED_AT_ is null and c.PROMISED_AT_ < ?", scope, now);
-            case CLOSED_LATE -> find("CLOSED_LATE_AT_", " desc", "c.CLOSED_LATE_AT_ >= 0", scope);
+            case CLOSED_LATE ->
+                CaseArchive.of(connection)
+                        .query(projection -> new SlaWatchlistQuery(projection, statusReader)
+                                .find("CLOSED_LATE_AT_", " desc", "c.CLOSED_LATE_AT_ >= 0", scope));
         };
     }
 
     private List<Match> find(String since, String direction, String condition, WorkScope scope, Instant... times) {
         List<Object> values = new ArrayList<>(List.of(times));
-        String covered = CaseHistoryService.handledWithin(scope, values);
+        String covered = scope.handles("c", values);
         values.add(SlaService.MAX_RESULTS);
         return Jdbc.query(
                 connection,
                 "select c.NUMBER_, c." + since + " from CH_CASE c where " + condition + " and " + covered
-                        + " order by c." + since + direction + ", c.STARTED_AT_, c.NUMBER_ fetch first ? rows only",
+                        + " order by c." + since + direction + ", c.STARTED_AT_, c.NUMBER_ limit ?",
                 row -> new Match(row.getString(1), Instant.ofEpochMilli(row.getLong(2))),
                 values.toArray());
     }

@@ -42,6 +42,7 @@ import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.persistence.WorkScope;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
@@ -358,10 +359,9 @@ public final class DefaultUserTaskService implements UserTaskService {
 
     /** @throws NotPermitted if the task has ended and the actor was not eligible, so its performer is not revealed */
     private TaskEntity requireOpenTask(Connection connection, String taskId, Actor actor) {
-        org.operaton.bpm.engine.task.Task task =
-                engine.getTaskService().createTaskQuery().taskId(taskId).singleResult();
-        if (task instanceof TaskEntity found) {
-            return found;
+        TaskEntity task = Context.getCommandContext().getTaskManager().findTaskById(taskId);
+        if (task != null) {
+            return task;
         }
         EndedTask past =
                 new CaseHistoryService(engine).findEndedTask(taskId).orElseThrow(() -> new NotFound("task", taskId));

@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.UserTaskService.Task;
 import org.chancery.engine.identity.TaskAssignment;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TaskAssignmentRepository;
 import org.chancery.engine.persistence.WorkScope;
 import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 import org.operaton.bpm.engine.task.TaskQuery;
 
@@ -41,7 +42,25 @@ final class UserTaskQuery {
 
     /** Returns the user's tasks in one case. */
     List<Task> list(Connection connection, Actor actor, CaseEntity file) {
-        return fetch(connection, actor, candidateQuery(actor).processInstanceIdIn(processInstanceIds(file)));
+        Set<String> persons = ActorAuthority.of(actor).workScopes().stream()
+                .map(WorkScope::personId)
+                .collect(Collectors.toSet());
+        List<org.operaton.bpm.engine.task.Task> tasks = Jdbc.strings(
+                        connection,
+                        "select t.ID_ from ACT_RU_EXECUTION e join ACT_RU_TASK t on t.PROC_INST_ID_ = e.ID_ where e.ROOT_PROC_INST_ID_ = ?",
+                        file.rootId())
+                .stream()
+                .<org.operaton.bpm.engine.task.Task>map(
+                        Context.getCommandContext().getTaskManager()::findTaskById)
+                .filter(task -> task != null && (task.getAssignee() == null || persons.contains(task.getAssignee())))
+                .toList();
+        Map<String, TaskAssignment> assignments = new TaskAssignmentRepository(connection).findAll(tasks);
+        return tasks.stream()
+                .filter(task -> canClaim(actor, assignments.get(task.getId()), Optional.of(file)))
+                .map(task -> toTask(task, assignments.get(task.getId()), Optional.of(file)))
+                .sorted(UserTaskService.MOST_URGENT_FIRST)
+                .limit(UserTaskService.MAX_RESULTS)
+                .toList();
     }
 
     private TaskQuery candidateQuery(Actor actor) {
@@ -56,20 +75,6 @@ final class UserTaskQuery {
             query.taskCandidateGroupIn(List.copyOf(departments));
         }
         return query.endOr();
-    }
-
-    /** Returns the root process instance and all called instances. */
-    private String[] processInstanceIds(CaseEntity file) {
-        return Stream.concat(
-                        Stream.of(file.rootId()),
-                        engine
-                                .getRuntimeService()
-                                .createProcessInstanceQuery()
-                                .rootProcessInstanceId(file.rootId())
-                                .list()
-                                .stream()
-                                .map(ProcessInstance::getId))
-                .toArray(String[]::new);
     }
 
     private List<Task> fetch(Connection connection, Actor actor, TaskQuery query) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -29,7 +29,7 @@ class BrokenDeploymentTest {
             + " targetNamespace='t'><process id='new' isExecutable='true'><startEvent id='s'/>"
             + "<sequenceFlow id='f' sourceRef='s' targetRef='e'/><endEvent id='e'/></process></definitions>";
 
-    private UngatedEngineFixture fixture;
+    private CaseServicesFixture fixture;
 
     @BeforeEach
     void open() {
@@ -52,7 +52,7 @@ class BrokenDeploymentTest {
     void unreadableFileIsRejectedAndPagesStillWork(String file, String content, String code) {
         long before =
                 fixture.engine.getRepositoryService().createDeploymentQuery().count();
-        Map<String, byte[]> files = UngatedEngineFixture.files("new.bpmn", PROCESS, file, content);
+        Map<String, byte[]> files = CaseServicesFixture.files("new.bpmn", PROCESS, file, content);
         assertThatThrownBy(() -> fixture.models().deploy(ANALYST, "new", files))
                 .isInstanceOfSatisfying(
                         ModelRefused.class,

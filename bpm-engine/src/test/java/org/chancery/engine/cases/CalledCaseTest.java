@@ -1,7 +1,7 @@
 package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +41,8 @@ class CalledCaseTest {
     @Test
     void businessKeyOfAModelLeadsToNoOtherCase() {
         List<String> caseNumbers = new ArrayList<>();
-        try (UngatedEngineFixture fixture = new UngatedEngineFixture(
-                UngatedEngineFixture.files(
+        try (CaseServicesFixture fixture = new CaseServicesFixture(
+                CaseServicesFixture.files(
                         "licence.bpmn", LicenceModels.BPMN,
                         "apply.form", LicenceModels.APPLY,
                         "register.form", LicenceModels.REGISTER,

@@ -1,9 +1,9 @@
 package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.util.Map;
 import org.chancery.engine.EachDatabase;
@@ -31,12 +31,12 @@ class CalledProcessPrivacyTest {
 
     @Test
     void encryptedValueIsNotShownInAnotherFormsPublicField() {
-        try (UngatedEngineFixture fixture = LicenceModels.open()) {
+        try (CaseServicesFixture fixture = LicenceModels.open()) {
             fixture.models()
                     .deploy(
                             ANALYST,
                             "called",
-                            UngatedEngineFixture.files(
+                            CaseServicesFixture.files(
                                     "called.bpmn",
                                     BPMN.formatted(
                                             "called",
@@ -53,7 +53,7 @@ class CalledProcessPrivacyTest {
                     .deploy(
                             ANALYST,
                             "calling",
-                            UngatedEngineFixture.files(
+                            CaseServicesFixture.files(
                                     "calling.bpmn",
                                     BPMN.formatted(
                                             "calling",

@@ -2,10 +2,10 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ class CaseFieldVisibilityTest {
 
     @Test
     void departmentsKnowTheApplicationTheirOwnFormsAndWhatTheOthersDecided() {
-        try (UngatedEngineFixture fixture = LicenceModels.open()) {
+        try (CaseServicesFixture fixture = LicenceModels.open()) {
             String number = fixture.cases().start(FOUNDER, "licence", LicenceModels.application(), "sight");
             complete(fixture, AMR_LI, Map.of("verdict", "grant", "score", 7));
             assertThat(visibleFields(fixture, TAX_ZHAO, number))
@@ -46,7 +46,7 @@ class CaseFieldVisibilityTest {
 
     @Test
     void membershipOfAnotherOrganisationsGroupShowsNoCases() {
-        try (UngatedEngineFixture fixture = LicenceModels.open()) {
+        try (CaseServicesFixture fixture = LicenceModels.open()) {
             String number = fixture.cases().start(FOUNDER, "licence", LicenceModels.application(), "lent");
             Actor lent = new Actor("p-lent", "tax", Set.of(Role.CLERK), Set.of("amr"));
             assertThat(fixture.cases().list(lent, "", 0, 10)).isEmpty();
@@ -77,11 +77,11 @@ class CaseFieldVisibilityTest {
         assertThat(recent.find(1)).isEmpty();
     }
 
-    private static void complete(UngatedEngineFixture fixture, Actor clerk, Map<String, Object> values) {
+    private static void complete(CaseServicesFixture fixture, Actor clerk, Map<String, Object> values) {
         fixture.tasks().complete(clerk, fixture.tasks().inbox(clerk).get(0).id(), values);
     }
 
-    private static List<String> visibleFields(UngatedEngineFixture fixture, Actor actor, String number) {
+    private static List<String> visibleFields(CaseServicesFixture fixture, Actor actor, String number) {
         return fixture.cases().view(actor, number).fields().stream()
                 .map(Field::name)
                 .toList();

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class CaseServiceTest {
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
 
     @BeforeAll
     static void open() {
@@ -217,7 +217,7 @@ class CaseServiceTest {
 
     @Test
     void erasedPersonsFieldsAreReportedAsErased() {
-        Actor leaver = UngatedEngineFixture.person("p-leaver", "public", Role.APPLICANT);
+        Actor leaver = CaseServicesFixture.person("p-leaver", "public", Role.APPLICANT);
         String number = fixture.cases().start(leaver, "licence", LicenceModels.application(), "leave");
         fixture.keys.erase("p-leaver");
         assertThat(fixture.cases().view(leaver, number).fields())

@@ -22,17 +22,17 @@ class ConcurrentTaskCompletionTest {
 
     @Test
     void branchesCompletedAtTheSameMomentAreAllRecorded() throws Exception {
-        try (UngatedEngineFixture fixture = new UngatedEngineFixture(
-                        UngatedEngineFixture.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM),
+        try (CaseServicesFixture fixture = new CaseServicesFixture(
+                        CaseServicesFixture.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM),
                         Map.of(),
                         Map.of());
                 var clerks = Executors.newFixedThreadPool(DEPARTMENTS.size())) {
             for (int round = 0; round < 6; round++) {
-                String number = fixture.cases().start(UngatedEngineFixture.FOUNDER, "side", Map.of(), "round " + round);
+                String number = fixture.cases().start(CaseServicesFixture.FOUNDER, "side", Map.of(), "round " + round);
                 CyclicBarrier together = new CyclicBarrier(DEPARTMENTS.size());
                 List<Future<?>> all = new ArrayList<>();
                 for (String department : DEPARTMENTS) {
-                    Actor clerk = UngatedEngineFixture.person("p-" + department, department, Role.CLERK, department);
+                    Actor clerk = CaseServicesFixture.person("p-" + department, department, Role.CLERK, department);
                     String task = fixture.tasks().inbox(clerk).get(0).id();
                     all.add(clerks.submit(() -> {
                         together.await();
@@ -44,7 +44,7 @@ class ConcurrentTaskCompletionTest {
                     each.get();
                 }
                 assertThat(fixture.cases()
-                                .view(UngatedEngineFixture.FOUNDER, number)
+                                .view(CaseServicesFixture.FOUNDER, number)
                                 .tokens())
                         .isEmpty();
             }
@@ -53,14 +53,14 @@ class ConcurrentTaskCompletionTest {
 
     @Test
     void inboxCanBeOpenedWhileItsTasksAreBeingCompleted() throws Exception {
-        try (UngatedEngineFixture fixture = new UngatedEngineFixture(
-                        UngatedEngineFixture.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM),
+        try (CaseServicesFixture fixture = new CaseServicesFixture(
+                        CaseServicesFixture.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM),
                         Map.of(),
                         Map.of());
                 var worker = Executors.newSingleThreadExecutor()) {
-            Actor clerk = UngatedEngineFixture.person("p-tax", "tax", Role.CLERK, "tax");
+            Actor clerk = CaseServicesFixture.person("p-tax", "tax", Role.CLERK, "tax");
             for (int number = 0; number < 40; number++) {
-                fixture.cases().start(UngatedEngineFixture.FOUNDER, "side", Map.of(), "case " + number);
+                fixture.cases().start(CaseServicesFixture.FOUNDER, "side", Map.of(), "case " + number);
             }
             List<String> tasks = fixture.tasks().inbox(clerk).stream()
                     .map(UserTaskService.Task::id)

@@ -1,7 +1,7 @@
 package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.sql.Connection;
 import java.util.Map;
@@ -23,8 +23,8 @@ class DerivedPersonalDataTest {
             promise.run(context);
             context.setPersonalField("ofAge", "citizen", "false");
         });
-        try (UngatedEngineFixture fixture =
-                new UngatedEngineFixture(service.resources(), handlers, LicenceBundles.checks())) {
+        try (CaseServicesFixture fixture =
+                new CaseServicesFixture(service.resources(), handlers, LicenceBundles.checks())) {
             String number = fixture.cases().start(FOUNDER, "licence", LicenceModels.application(), "found");
             String person;
             try (Connection connection = fixture.connection()) {

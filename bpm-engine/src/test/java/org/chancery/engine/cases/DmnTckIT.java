@@ -54,7 +54,7 @@ class DmnTckIT {
 
     @Test
     void passesTheTck() throws IOException {
-        try (UngatedEngineFixture fixture = LicenceModels.open()) {
+        try (CaseServicesFixture fixture = LicenceModels.open()) {
             Map<Verdict, Integer> second = runLevel(fixture, 2);
             Map<Verdict, Integer> third = runLevel(fixture, 3);
             Files.write(Path.of("target/dmn-tck.txt"), report);
@@ -63,7 +63,7 @@ class DmnTckIT {
         }
     }
 
-    private Map<Verdict, Integer> runLevel(UngatedEngineFixture fixture, int level) throws IOException {
+    private Map<Verdict, Integer> runLevel(CaseServicesFixture fixture, int level) throws IOException {
         Map<Verdict, Integer> counts = new TreeMap<>();
         try (Stream<Path> files =
                 Files.walk(Path.of(System.getProperty("chancery.tck"), "compliance-level-" + level))) {
@@ -78,14 +78,14 @@ class DmnTckIT {
         return counts;
     }
 
-    private List<Verdict> runFile(UngatedEngineFixture fixture, Path file) throws IOException {
+    private List<Verdict> runFile(CaseServicesFixture fixture, Path file) throws IOException {
         Element tests = DmnDom.parse(Files.readAllBytes(file));
         String name =
                 DmnDom.child(tests, "modelName").orElseThrow().getTextContent().strip();
         byte[] model = Files.readAllBytes(file.resolveSibling(name));
         List<Element> cases = DmnDom.children(tests, "testCase");
         try {
-            fixture.models().deploy(UngatedEngineFixture.ANALYST, name, Map.of(name, model));
+            fixture.models().deploy(CaseServicesFixture.ANALYST, name, Map.of(name, model));
         } catch (EngineException.ModelRefused refused) {
             report.add("REFUSED %s, %d cases: %s"
                     .formatted(
@@ -122,7 +122,7 @@ class DmnTckIT {
         return verdicts;
     }
 
-    private Verdict run(UngatedEngineFixture fixture, String file, Element test, Element result, Element decision) {
+    private Verdict run(CaseServicesFixture fixture, String file, Element test, Element result, Element decision) {
         if (test.hasAttribute("invocableName")) {
             report.add("SERVICE_CALL " + file + " " + test.getAttribute("id"));
             return Verdict.SERVICE_CALL;

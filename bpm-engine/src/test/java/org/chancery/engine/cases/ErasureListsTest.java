@@ -41,7 +41,7 @@ class ErasureListsTest {
 
     @Test
     void onlyScreenListsAreLimitedAndPendingRequestsComeFirst() throws SQLException {
-        try (UngatedEngineFixture fixture = new UngatedEngineFixture(
+        try (CaseServicesFixture fixture = new CaseServicesFixture(
                         LicenceBundles.bundle().resources(),
                         LicenceBundles.bundle().handlers(),
                         LicenceBundles.checks());

@@ -3,7 +3,7 @@ package org.chancery.engine.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class ExpressionLimitsTest {
               </process>
             </definitions>""";
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
 
     @BeforeAll
     static void open() {
@@ -85,7 +85,7 @@ class ExpressionLimitsTest {
     }
 
     private static void deploy(String name, String content) {
-        fixture.models().deploy(ANALYST, name, UngatedEngineFixture.files(name, content));
+        fixture.models().deploy(ANALYST, name, CaseServicesFixture.files(name, content));
     }
 
     @Test

@@ -67,7 +67,7 @@ public final class LicenceBundles {
     private static ServiceBundle bundle(String bpmn, String apply, String register, String supplement) {
         return new ServiceBundle(
                 "licence",
-                UngatedEngineFixture.files(
+                CaseServicesFixture.files(
                         "licence.bpmn", bpmn,
                         "apply.form", apply,
                         "register.form", register,
@@ -89,7 +89,7 @@ public final class LicenceBundles {
     }
 
     /** Starts an ungated in-memory engine with this service deployed. */
-    public static UngatedEngineFixture open() {
+    public static CaseServicesFixture open() {
         return LicenceModels.open();
     }
 }

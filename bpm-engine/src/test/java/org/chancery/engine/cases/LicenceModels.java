@@ -70,9 +70,9 @@ final class LicenceModels {
 
     private LicenceModels() {}
 
-    static UngatedEngineFixture open() {
-        return new UngatedEngineFixture(
-                UngatedEngineFixture.files(
+    static CaseServicesFixture open() {
+        return new CaseServicesFixture(
+                CaseServicesFixture.files(
                         "licence.bpmn", BPMN,
                         "apply.form", APPLY,
                         "register.form", REGISTER,

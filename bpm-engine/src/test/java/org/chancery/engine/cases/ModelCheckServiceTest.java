@@ -2,9 +2,9 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ class ModelCheckServiceTest {
             "tax.form", LicenceModels.TAX,
             "usual.scenario", "not deployed"));
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
     private static ModelCheckService checks;
 
     @BeforeAll

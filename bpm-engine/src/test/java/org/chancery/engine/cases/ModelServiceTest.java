@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
 
 import java.security.MessageDigest;
 import java.sql.Connection;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class ModelServiceTest {
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
 
     @BeforeAll
     static void open() {
@@ -45,7 +45,7 @@ class ModelServiceTest {
         List<ModelService.Version> before = fixture.models().versions();
         fixture.services.deployServices().run();
         assertThat(fixture.models().versions()).isEqualTo(before);
-        Map<String, byte[]> other = UngatedEngineFixture.files(
+        Map<String, byte[]> other = CaseServicesFixture.files(
                 "other.bpmn",
                         LicenceModels.BPMN.replace("licence", "other").replace("formRef=\"apply\"", "formRef=\"a\""),
                 "a.form", LicenceModels.APPLY.replace("\"apply\"", "\"a\""),
@@ -99,7 +99,7 @@ class ModelServiceTest {
     void hostileModelIsRejectedAtEveryEntryPoint() {
         long before =
                 fixture.engine.getRepositoryService().createDeploymentQuery().count();
-        Map<String, byte[]> hostile = UngatedEngineFixture.files(
+        Map<String, byte[]> hostile = CaseServicesFixture.files(
                 "evil.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'>"
                         + "<process id='evil' isExecutable='true'><startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='t'/>"
@@ -134,7 +134,7 @@ class ModelServiceTest {
     /** The XML rule reports the event definition; the check of the parsed model reports the event. */
     @Test
     void shellBehindAMessageIsRejectedByBothLocks() {
-        Map<String, byte[]> hostile = UngatedEngineFixture.files(
+        Map<String, byte[]> hostile = CaseServicesFixture.files(
                 "shell.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'"
                         + " xmlns:camunda='http://camunda.org/schema/1.0/bpmn'>"
@@ -155,7 +155,7 @@ class ModelServiceTest {
     /** The parser would need a library that is not shipped. The model must be rejected without breaking the node. */
     @Test
     void mailTaskIsRejectedByName() {
-        Map<String, byte[]> hostile = UngatedEngineFixture.files(
+        Map<String, byte[]> hostile = CaseServicesFixture.files(
                 "mail.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'"
                         + " xmlns:camunda='http://camunda.org/schema/1.0/bpmn'>"

@@ -15,7 +15,7 @@ import org.operaton.bpm.engine.variable.Variables;
 /** Tests that variables, expressions and scripts are also restricted at run time, regardless of the model. */
 class RuntimeRestrictionsTest {
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
 
     @BeforeAll
     static void open() {

@@ -2,12 +2,12 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class UserTaskServiceTest {
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
 
     @BeforeAll
     static void open() {
@@ -162,7 +162,7 @@ class UserTaskServiceTest {
             if (claimed) {
                 fixture.tasks().claim(AMR_LI, task);
             }
-            for (Actor outsider : List.of(FOUNDER, UngatedEngineFixture.OTHER_APPLICANT, TAX_ZHAO)) {
+            for (Actor outsider : List.of(FOUNDER, CaseServicesFixture.OTHER_APPLICANT, TAX_ZHAO)) {
                 assertThatThrownBy(() -> fixture.tasks().release(outsider, task))
                         .isInstanceOfSatisfying(
                                 NotPermitted.class, e -> assertThat(e.details()).doesNotContainKey("by"));

@@ -3,7 +3,7 @@ package org.chancery.engine.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.engine.ModelService;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceProxies;
 import org.chancery.engine.command.ServiceRegistry;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the commands of all services as they travel between nodes. */
 class CommandProtocolTest {
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
     private static ServiceRegistry registry;
 
     @BeforeAll

@@ -9,7 +9,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
 import org.chancery.engine.EngineServices;
 import org.chancery.engine.Permission;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.junit.jupiter.api.Test;
 
 class ServiceRegistryTest {
@@ -111,8 +111,8 @@ class ServiceRegistryTest {
 
         for (EngineServices services : List.of(registry.proxies(chain), registry.crossShardProxies(chain))) {
             Vault vault = services.service(Vault.class);
-            assertThat(vault.read(UngatedEngineFixture.AUDITOR)).isEqualTo("content");
-            assertThatThrownBy(() -> vault.read(UngatedEngineFixture.ADMIN)).hasMessageContaining("role-required");
+            assertThat(vault.read(CaseServicesFixture.AUDITOR)).isEqualTo("content");
+            assertThatThrownBy(() -> vault.read(CaseServicesFixture.ADMIN)).hasMessageContaining("role-required");
             assertThatThrownBy(() -> vault.read(null)).hasMessageContaining("role-required");
         }
     }
@@ -121,7 +121,7 @@ class ServiceRegistryTest {
     void undeclaredMethodIsDenied() {
         EngineServices services = new ServiceProxies(type -> type, new AuthorizationInterceptor(call -> "content"));
 
-        assertThatThrownBy(() -> services.service(Undeclared.class).read(UngatedEngineFixture.ADMIN))
+        assertThatThrownBy(() -> services.service(Undeclared.class).read(CaseServicesFixture.ADMIN))
                 .hasMessageContaining("role-required");
     }
 }

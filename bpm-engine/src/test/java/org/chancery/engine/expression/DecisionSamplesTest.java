@@ -8,7 +8,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
 import org.chancery.engine.OfficeFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.CheckerFinding;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.value.CaseValues;
@@ -109,7 +109,7 @@ class DecisionSamplesTest {
                 .anyMatch(premise -> premise.element().equals("rule"));
         assertThat(office.node
                         .cases()
-                        .auditTrail(UngatedEngineFixture.AUDITOR, number)
+                        .auditTrail(CaseServicesFixture.AUDITOR, number)
                         .toString())
                 .contains("personal-t")
                 .doesNotContain("personal-t-r0", "inputs", "outputs");

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.chancery.engine.Actor;
 import org.chancery.engine.OfficeFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.json.JsonCodec;
 import org.junit.jupiter.api.function.Executable;
 import org.operaton.bpm.engine.ManagementService;
@@ -88,7 +88,7 @@ final class RandomCaseDriver {
                 .createTaskQuery()
                 .processInstanceId(process)
                 .list()) {
-            Actor actor = task.getAssignee() == null ? UngatedEngineFixture.AMR_LI : UngatedEngineFixture.FOUNDER;
+            Actor actor = task.getAssignee() == null ? CaseServicesFixture.AMR_LI : CaseServicesFixture.FOUNDER;
             actions.add(new Action(
                     task.getTaskDefinitionKey(),
                     () -> office.node

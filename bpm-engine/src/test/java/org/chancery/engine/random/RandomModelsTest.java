@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What deploys, runs (I8); what runs, verifies (I5). {@code ./chancery bench models} runs more seeds. */
+/** What deploys, runs (I8); what runs, verifies (I5), and has the history that Operaton would write. {@code ./chancery bench models} runs more seeds. */
 @EachDatabase
 class RandomModelsTest {
     private static final int COUNT = Integer.getInteger("chancery.random-models", 15);
@@ -70,7 +70,8 @@ class RandomModelsTest {
 
     private void runBatch(long first, Path directory) throws Exception {
         List<String> failures = new ArrayList<>();
-        try (OfficeFixture office = new OfficeFixture(directory, BUNDLE)) {
+        try (OfficeFixture office = new OfficeFixture(directory, BUNDLE);
+                OperatonHistoryOracle oracle = new OperatonHistoryOracle(office.node.processEngine())) {
             LongStream seeds = LongStream.range(first, Math.min(first + MODELS_PER_NODE, FIRST + COUNT));
             LongStream extra = LongStream.of(REGRESSIONS).filter(seed -> first == FIRST && seed >= FIRST + COUNT);
             for (long seed : LongStream.concat(seeds, extra).toArray()) {
@@ -86,6 +87,7 @@ class RandomModelsTest {
                     }
                 }
             }
+            oracle.assertSameHistory();
             assertThat(office.node.integrity().check(Duration.ofMinutes(5)).hasDifferences())
                     .as("integrity alarm")
                     .isFalse();

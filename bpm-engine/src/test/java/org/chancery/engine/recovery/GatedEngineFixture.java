@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.chancery.engine.archive.HistoryQueryExecutor;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.flow.ControlFlowPlugin;
 import org.chancery.engine.gate.CommitFailpoints;
@@ -38,6 +39,7 @@ public final class GatedEngineFixture implements AutoCloseable {
     public final ProcessEngine engine;
     public final TransactionRunner transactions;
     public final GatedDataSource gated;
+    private final HistoryQueryExecutor history;
 
     public GatedEngineFixture(Ledger ledger, HikariDataSource database) throws Exception {
         this(ledger, database, List.of());
@@ -99,6 +101,7 @@ public final class GatedEngineFixture implements AutoCloseable {
         configuration.setExpressionManager(new RestrictedExpressionEvaluator(configuration.getBeans()));
 
         engine = configuration.buildProcessEngine();
+        history = new HistoryQueryExecutor(configuration, gate, ledger, Optional.empty());
         EngineCacheInvalidator caches = new EngineCacheInvalidator(configuration);
         gate.onRejection(caches::invalidateAll);
         coordinator.attach(new RecoveryCoordinator.GateListener() {
@@ -150,6 +153,8 @@ public final class GatedEngineFixture implements AutoCloseable {
 
     @Override
     public void close() {
+        history.close();
+        gate.projection().close();
         engine.close();
         coordinator.close();
         database.close();

@@ -8,8 +8,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.disclosure.DisclosureGate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,7 +25,7 @@ class DeploymentRestTest {
     @TempDir
     private static Path directory;
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
     private static RestServerFixture server;
 
     @BeforeAll

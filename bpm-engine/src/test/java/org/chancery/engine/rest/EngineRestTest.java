@@ -11,8 +11,8 @@ import java.util.Locale;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.disclosure.DisclosureGate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +28,7 @@ class EngineRestTest {
     @TempDir
     private static Path directory;
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
     private static RestServerFixture server;
 
     @BeforeAll

@@ -2,8 +2,8 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,7 +17,7 @@ import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.ErrandServiceFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.node.EngineNode;
@@ -151,7 +151,7 @@ class GatedRestTest {
                 () -> jobs.deleteJob(timer.getId()),
                 () -> jobs.setJobRetries(1).jobId(timer.getId()).dueDate(past).execute())) {
             assertThatThrownBy(action).hasMessageContaining("case.timer-not-due");
-            assertThatThrownBy(() -> ActorContext.runAs(UngatedEngineFixture.ADMIN, () -> call(action)))
+            assertThatThrownBy(() -> ActorContext.runAs(CaseServicesFixture.ADMIN, () -> call(action)))
                     .hasMessageContaining("case.timer-not-due");
         }
         assertThat(timer(number).getDuedate()).isEqualTo(timer.getDuedate());
@@ -285,7 +285,7 @@ class GatedRestTest {
         String number = ErrandServiceFixture.submit(node, "P30D");
         node.tasks()
                 .complete(
-                        UngatedEngineFixture.AMR_LI,
+                        CaseServicesFixture.AMR_LI,
                         ErrandServiceFixture.task(node, number),
                         Map.of("verdict", "grant"));
         return number;

@@ -25,7 +25,7 @@ import org.apache.tomcat.util.descriptor.web.FilterMap;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.OrganisationFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.identity.ActorContext;
 
 /** Operaton's REST API on a free port, with a client. A request header replaces authentication. */
@@ -40,13 +40,13 @@ public final class RestServerFixture implements AutoCloseable {
     private static final Actor LENT = new Actor("p-lent", "tax", Set.of(Role.CLERK), Set.of("it-worker", "worker"));
 
     private static final Map<String, Actor> ACTORS = Map.ofEntries(
-            Map.entry("founder", UngatedEngineFixture.FOUNDER),
-            Map.entry("li", UngatedEngineFixture.AMR_LI),
-            Map.entry("wang", UngatedEngineFixture.AMR_WANG),
-            Map.entry("zhao", UngatedEngineFixture.TAX_ZHAO),
-            Map.entry("admin", UngatedEngineFixture.ADMIN),
-            Map.entry("analyst", UngatedEngineFixture.ANALYST),
-            Map.entry("auditor", UngatedEngineFixture.AUDITOR),
+            Map.entry("founder", CaseServicesFixture.FOUNDER),
+            Map.entry("li", CaseServicesFixture.AMR_LI),
+            Map.entry("wang", CaseServicesFixture.AMR_WANG),
+            Map.entry("zhao", CaseServicesFixture.TAX_ZHAO),
+            Map.entry("admin", CaseServicesFixture.ADMIN),
+            Map.entry("analyst", CaseServicesFixture.ANALYST),
+            Map.entry("auditor", CaseServicesFixture.AUDITOR),
             Map.entry("worker", WORKER),
             Map.entry("rival", RIVAL),
             Map.entry("almighty", OrganisationFixture.SUPERUSER),

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ErrandServiceFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.node.ShardedEngine;
@@ -71,7 +71,7 @@ class ShardsRestIT {
             assertThat(post(server, "li", EAST + "/task/" + task + "/claim", "{}")
                             .statusCode())
                     .isEqualTo(204);
-            RETRY.complete(engine.tasks(), UngatedEngineFixture.AMR_LI, task, Map.of("verdict", "grant"));
+            RETRY.complete(engine.tasks(), CaseServicesFixture.AMR_LI, task, Map.of("verdict", "grant"));
 
             assertThat(post(server, "worker", FETCH, WORK).body()).isEqualTo("[]");
             assertThat(post(server, "tax-worker", EAST + FETCH, WORK).body()).contains("rest.worker-topic");

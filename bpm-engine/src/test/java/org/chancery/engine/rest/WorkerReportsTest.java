@@ -17,7 +17,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.OfflineAuditResult;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -84,7 +84,7 @@ class WorkerReportsTest {
                 keys);
         EngineRestEndpoint rest = EngineRestEndpoint.of(engine);
         server = new RestServerFixture(rest.servlet(), rest.filter(), rest.listener(), directory.resolve("tomcat"));
-        engine.cases().start(UngatedEngineFixture.FOUNDER, "outside", Map.of("company", "x"), "a");
+        engine.cases().start(CaseServicesFixture.FOUNDER, "outside", Map.of("company", "x"), "a");
     }
 
     @AfterEach

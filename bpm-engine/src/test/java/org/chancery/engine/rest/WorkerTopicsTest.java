@@ -11,7 +11,7 @@ import java.util.Map;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.ErrandServiceFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
@@ -69,7 +69,7 @@ class WorkerTopicsTest {
                         .statusCode())
                 .isEqualTo(204);
         assertThat(node.cases()
-                        .view(UngatedEngineFixture.FOUNDER, number)
+                        .view(CaseServicesFixture.FOUNDER, number)
                         .summary()
                         .status())
                 .isEqualTo(Status.COMPLETED);
@@ -132,7 +132,7 @@ class WorkerTopicsTest {
             assertRejected(call("admin", "POST", path(number) + "/" + action, body), "rest.role");
         }
         assertThat(externalTask(number).getWorkerId()).isNull();
-        assertThat(node.cases().view(UngatedEngineFixture.FOUNDER, number).tokens())
+        assertThat(node.cases().view(CaseServicesFixture.FOUNDER, number).tokens())
                 .containsExactly("pay");
     }
 
@@ -208,7 +208,7 @@ class WorkerTopicsTest {
         String number = ErrandServiceFixture.submit(node, "P30D");
         node.tasks()
                 .complete(
-                        UngatedEngineFixture.AMR_LI,
+                        CaseServicesFixture.AMR_LI,
                         ErrandServiceFixture.task(node, number),
                         Map.of("verdict", "grant"));
         return number;

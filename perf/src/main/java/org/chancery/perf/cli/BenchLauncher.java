@@ -13,7 +13,7 @@ import org.chancery.perf.MachineInfo;
 import org.chancery.perf.alerts.AlertsBench;
 import org.chancery.perf.city.CityBench;
 import org.chancery.perf.city.IngestBench;
-import org.chancery.perf.cluster.ClusterBench;
+import org.chancery.perf.cluster.PeerBench;
 import org.chancery.perf.cluster.RestartBench;
 import org.chancery.perf.cluster.ShardsBench;
 import org.chancery.perf.credentials.CredentialsBench;
@@ -25,7 +25,6 @@ import org.chancery.perf.faults.DeliveryCrashPoint;
 import org.chancery.perf.faults.DeliveryCrashRunner;
 import org.chancery.perf.faults.FailoverBench;
 import org.chancery.perf.gate.BacktestBench;
-import org.chancery.perf.gate.CommitGateBench;
 import org.chancery.perf.gate.RecordSizeBench;
 import org.chancery.perf.history.LinearizabilityBench;
 import org.chancery.perf.hostile.HostileBench;
@@ -96,11 +95,11 @@ public final class BenchLauncher {
     @Command
     void cluster(
             @Parameters(defaultValue = "8") int clients,
-            @Parameters(defaultValue = "15") int seconds,
-            @Parameters(defaultValue = "5") int rounds)
+            @Parameters(defaultValue = "30") int seconds,
+            @Parameters(defaultValue = "3") int rounds)
             throws Exception {
         require(Tool.POSTGRESQL.isAvailable(), "this benchmark needs a PostgreSQL server, version 15 or newer");
-        ClusterBench.run(clients, seconds, rounds);
+        PeerBench.run(true, clients, seconds, rounds);
     }
 
     @Command
@@ -128,12 +127,13 @@ public final class BenchLauncher {
     }
 
     @Command
-    void gate(
+    void peer(
             @Parameters(defaultValue = "8") int clients,
-            @Parameters(defaultValue = "10") int seconds,
-            @Parameters(defaultValue = "5") int rounds)
+            @Parameters(defaultValue = "30") int seconds,
+            @Parameters(defaultValue = "3") int rounds)
             throws Exception {
-        new CommitGateBench(clients, seconds, rounds).run();
+        require(Tool.POSTGRESQL.isAvailable(), "this benchmark needs a PostgreSQL server, version 15 or newer");
+        PeerBench.run(false, clients, seconds, rounds);
     }
 
     @Command

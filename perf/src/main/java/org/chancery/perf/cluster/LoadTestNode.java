@@ -8,16 +8,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
-import java.util.List;
 import java.util.function.Function;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.fixtures.DatabaseFixture;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.ledger.LedgerNodeConfig;
-import org.chancery.ledger.node.LedgerNode;
 import org.chancery.perf.faults.BenchNodeServer;
 import org.chancery.perf.faults.CrashTestNode;
 import org.chancery.perf.faults.NodeResponse;
@@ -26,26 +20,16 @@ import org.chancery.perf.gate.EngineVariant;
 import org.chancery.perf.gate.RegistrationWorkload;
 
 /**
- * An engine process under load: a cluster node or standalone Operaton. Clients send space-separated requests over a
+ * A cluster node that runs business registrations. Clients send space-separated requests over a
  * {@link UnixSocketRpc}, one action at a time; see {@link #execute}.
  *
  * @param nodeRequests handles requests about the node itself
  */
 public record LoadTestNode(RegistrationWorkload load, Function<String[], String> nodeRequests) {
 
-    private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(4);
-
-    /** @param args the data directory, the socket and, for standalone Operaton, the PostgreSQL URL */
-    public static void main(String[] args) throws Exception {
-        Path directory = Path.of(args[0]);
-        Path socket = Path.of(args[1]);
-        if (args.length > 2) {
-            LoadTestNode node = standalone(directory, args[2]);
-            UnixSocketRpc.serve(
-                    socket, request -> node.handle(request.split(" ")).toString());
-        } else {
-            serve(directory, socket);
-        }
+    /** @param args the data directory and the socket */
+    public static void main(String[] args) throws IOException {
+        serve(Path.of(args[0]), Path.of(args[1]));
     }
 
     private static void serve(Path directory, Path socket) throws IOException {
@@ -55,39 +39,23 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
                 BenchNodeServer.ledgerConfig(directory),
                 SyntheticDivisions.extendConfig(Integer.getInteger(SyntheticDivisions.COUNT_PROPERTY, 0), config));
         Engine engine = node.engine();
-        ReplayTimer replay = new ReplayTimer(engine, directory.resolve("replayed"));
+
         LoadTestNode loaded = new LoadTestNode(
                 new RegistrationWorkload(engine.cases(), engine.tasks()), request -> switch (request[0]) {
-                    case "replay" ->
-                        replay.measureSeconds().map(Object::toString).orElse(ReplayTimer.NO_STANDBY);
                     case "tamper" -> tamper(config.database(), parseInt(request[1]));
                     default -> node.handleNodeRequest(request);
                 });
         node.serve(socket, loaded::handle);
     }
 
-    /** Changes a row directly in one of the largest tables. It picks the newest row, which a scan reaches last. */
+    /** Changes a row directly in one of the largest tables.  */
     private static String tamper(EngineConfig.Database database, int delta) {
         try (Connection connection = DatabaseFixture.connect(database);
                 Statement statement = connection.createStatement()) {
-            return Integer.toString(statement.executeUpdate("update ACT_HI_VARINST set REV_ = REV_ + " + delta
-                    + " where ID_ = (select ID_ from ACT_HI_VARINST order by CREATE_TIME_ desc, ID_ limit 1)"));
+            return Integer.toString(statement.executeUpdate("update ACT_RU_VARIABLE set REV_ = REV_ + " + delta
+                    + " where ID_ = (select ID_ from ACT_RU_VARIABLE order by ID_ desc limit 1)"));
         } catch (SQLException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    /**
-     * Starts standalone Operaton. The services require a ledger, but this workload never reads it, so it is closed
-     * immediately.
-     */
-    private static LoadTestNode standalone(Path directory, String jdbcUrl) throws Exception {
-        EngineConfig.Database database = new EngineConfig.Database.Postgres(jdbcUrl, PostgresServer.USER, "");
-        try (LedgerNode unused = LedgerNode.start(
-                new LedgerNodeConfig("bench.chancery/unused", directory, List.of(0), APPEND_TIMEOUT, 0))) {
-            EngineVariant engine =
-                    EngineVariant.ungated("operaton", database, unused.ledger(), new InMemorySubjectKeyStore());
-            return new LoadTestNode(new RegistrationWorkload(engine.cases(), engine.tasks()), lag -> "0");
         }
     }
 

@@ -86,7 +86,7 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
                     row.stats().perSecond(),
                     row.stats().ratioTo(baseline.stats()),
                     Math.round(SampleSummary.of(row.busyPercent()).median()),
-                    ClusterBenchResult.formatPercentiles(row.stats().latencies(ClientAction.CLAIM)),
+                    ThroughputStats.formatPercentiles(row.stats().latencies(ClientAction.CLAIM)),
                     row.stats().cpuMillis(),
                     SampleSummary.of(row.netCpuMillis()),
                     SampleSummary.ofRatios(row.netCpuMillis(), baseline.netCpuMillis()));

@@ -41,7 +41,12 @@ public final class ShardsBench {
                 resources.open(() -> MultiProcessCluster.launch(directory, network, launcher::command));
         BenchTarget system = new BenchTarget("the cluster", cluster.sockets(), cluster.pids());
         int totalClients = counts.getLast() * clients;
-        new JitWarmUp(seconds, MAX_WARM_UP, out).run(system, new ClientWorkload(totalClients));
+        new JitWarmUp(MAX_WARM_UP, out)
+                .run(
+                        system,
+                        () -> new ClientWorkload(totalClients)
+                                .run(system, seconds, new ThroughputStats())
+                                .perSecond());
         new ShardGrowthProbe(cluster, system, out).run(counts);
 
         ShardScalingRunner runner = new ShardScalingRunner(cluster, system, seconds, rounds, out);

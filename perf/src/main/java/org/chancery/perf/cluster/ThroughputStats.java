@@ -3,6 +3,7 @@ package org.chancery.perf.cluster;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.chancery.perf.LatencyHistogram;
 import org.chancery.perf.SampleSummary;
@@ -63,5 +64,11 @@ final class ThroughputStats {
 
     private List<Double> rates() {
         return blocks.stream().map(Block::perSecond).toList();
+    }
+
+    static String formatPercentiles(LatencyHistogram latencies) {
+        return latencies.count() == 0
+                ? "–"
+                : String.format(Locale.ROOT, "%.0f / %.0f", latencies.percentile(0.5), latencies.percentile(0.99));
     }
 }

@@ -39,7 +39,11 @@ public final class BenchNodeServer {
 
     BenchNodeServer(LedgerNodeConfig ledger, EngineConfig config, CommitFailpoints failpoints) {
         ledgerNode = LedgerNode.start(ledger);
-        String name = ledgerNode.ledger().messaging().orElseThrow().self().replace("voter", "engine");
+        String name = ledgerNode
+                .ledger()
+                .messaging()
+                .map(members -> members.self().replace("voter", "engine"))
+                .orElse(config.nodeId());
         engine =
                 ShardedEngine.start(config.withNodeId(name), ledgerNode.ledger(), ledgerNode.subjectKeys(), failpoints);
         ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engine::newConformanceChecker);
@@ -86,7 +90,8 @@ public final class BenchNodeServer {
         return stopping ? new NodeResponse(NodeResponse.Kind.UNKNOWN, "connection closed") : response;
     }
 
-    private void stop() {
+    /** Closes the engine and the ledger. */
+    public void stop() {
         stopping = true;
         engine.close();
         ledgerNode.close();

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -21,10 +20,7 @@ public final class RecordSizeBench {
         try (LedgerNode ledgerNode = LedgerNode.start(
                         LedgerNodeConfig.singleMachine("bench.chancery/records", directory.resolve("ledger")));
                 EngineVariant gated = EngineVariant.gated(
-                        directory.resolve("gated"),
-                        ledgerNode.ledger(),
-                        ledgerNode.subjectKeys(),
-                        CommitFailpoints.NONE)) {
+                        "gated", directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
             RegistrationWorkload load = new RegistrationWorkload(gated.cases(), gated.tasks());
             long last = 0;
             for (int serial = 0; serial < count; serial++) {

@@ -30,7 +30,7 @@ import org.chancery.engine.NotificationService;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceProxies;
 import org.chancery.engine.fixtures.RetryingClient;
@@ -184,7 +184,7 @@ public final class ScenarioEngineFixture implements AutoCloseable {
     public static ScenarioService.Report runShipped(Engine engine, ServiceBundle service) {
 
         ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
-        ScenarioService.Report report = engine.service(ScenarioService.class).run(UngatedEngineFixture.ANALYST, files);
+        ScenarioService.Report report = engine.service(ScenarioService.class).run(CaseServicesFixture.ANALYST, files);
         assertThat(report.results())
                 .isNotEmpty()
                 .hasSameSizeAs(scenarios(service))

@@ -26,8 +26,6 @@ create unique index CH_CASE_IDEMPOTENCY on CH_CASE (IDEMPOTENCY_KEY_);
 create index CH_CASE_ROOT on CH_CASE (ROOT_ID_);
 create index CH_CASE_APPLICANT on CH_CASE (APPLICANT_);
 create index CH_CASE_WATCHED on CH_CASE (ENDED_AT_, PROMISED_AT_);
-create index CH_CASE_CLOSED_LATE on CH_CASE (CLOSED_LATE_AT_);
-create index CH_CASE_DURATIONS on CH_CASE (ENDED_AT_, SERVICE_, STARTED_AT_, PROMISED_AT_, ROOT_ID_);
 
 -- Encrypted personal fields.
 create table CH_FIELD (
@@ -169,7 +167,6 @@ create table CH_MENTION (
     UNREAD_ integer not null,
     primary key (CASE_NUMBER_, COMMENT_ID_, PERSON_ID_)
 );
-create index CH_MENTION_PERSON on CH_MENTION (PERSON_ID_, UNREAD_, AT_);
 
 create table CH_INTERNAL_STATUS (
     CASE_NUMBER_ varchar(64) not null,
@@ -359,7 +356,6 @@ create table CH_TERM (
     SUBMITTED_AT_ bigint not null,
     primary key (ROOT_ID_, FIELD_)
 );
-create index CH_TERM_NEWEST on CH_TERM (TERM_, SUBMITTED_AT_ desc);
 
 -- Batches started by a release's transitional rule, with the release's proposer and approver.
 create table CH_BATCH_APPROVAL (
@@ -370,6 +366,32 @@ create table CH_BATCH_APPROVAL (
     primary key (BATCH_)
 );
 
--- Indexes on Operaton's history, for statistics and case lists.
-create index CH_STEP_DURATIONS on ACT_HI_ACTINST (PROC_DEF_ID_, ACT_ID_, END_TIME_, ACT_INST_STATE_, DURATION_);
-create index CH_CASE_OFFERS on ACT_HI_IDENTITYLINK (ROOT_PROC_INST_ID_, TYPE_, GROUP_ID_);
+-- The groups that have or had a task in a case. Concurrent branches may each add the same group.
+create table CH_CASE_GROUP (
+    ROOT_ID_ varchar(64) not null,
+    GROUP_ varchar(255) not null,
+    TASK_ID_ varchar(64) not null,
+    primary key (ROOT_ID_, GROUP_, TASK_ID_)
+);
+
+-- One row, from the first archive record on: the number of those records, and the oldest leaf marker that is kept.
+create table CH_ARCHIVE (
+    ID_ integer not null,
+    RECORDS_ bigint not null,
+    MARKERS_FROM_ bigint not null,
+    primary key (ID_)
+);
+
+-- Operaton's indexes for features that are disabled or unused here: tenants, CMMN, history clean-up, task owners.
+drop index ACT_IDX_EXEC_TENANT_ID;
+drop index ACT_IDX_TASK_TENANT_ID;
+drop index ACT_IDX_VARIABLE_TENANT_ID;
+drop index ACT_IDX_EXT_TASK_TENANT_ID;
+drop index ACT_IDX_TASK_OWNER;
+drop index ACT_IDX_TASK_LAST_UPDATED;
+drop index ACT_IDX_BYTEARRAY_RM_TIME;
+drop index ACT_IDX_BYTEARRAY_ROOT_PI;
+alter table ACT_RU_TASK drop constraint ACT_FK_TASK_CASE_EXE;
+alter table ACT_RU_TASK drop constraint ACT_FK_TASK_CASE_DEF;
+alter table ACT_RU_VARIABLE drop constraint ACT_FK_VAR_CASE_EXE;
+alter table ACT_RU_VARIABLE drop constraint ACT_FK_VAR_CASE_INST;

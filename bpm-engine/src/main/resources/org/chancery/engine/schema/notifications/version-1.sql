@@ -19,7 +19,6 @@ create table CH_NOTIFICATION (
     TEXT_EN_ varchar(4000),
     primary key (CASE_NUMBER_, NUMBER_)
 );
-create index CH_NOTIFICATION_APPLICANT on CH_NOTIFICATION (APPLICANT_);
 create index CH_NOTIFICATION_WATCH on CH_NOTIFICATION (WATCH_AT_);
 
 create table CH_NOTIFICATION_OUTBOX (

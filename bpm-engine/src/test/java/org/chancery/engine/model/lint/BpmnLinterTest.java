@@ -3,7 +3,7 @@ package org.chancery.engine.model.lint;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +21,7 @@ import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,13 +41,13 @@ class BpmnLinterTest {
         }
     }
 
-    private static UngatedEngineFixture fixture;
+    private static CaseServicesFixture fixture;
 
     @BeforeAll
     static void open() {
         String called = BpmnShorthandParser.bpmn("start > end").replace("id='p'", "id='licence'");
-        fixture = new UngatedEngineFixture(
-                UngatedEngineFixture.files("licence.bpmn", called), Map.of("work", context -> {}), Map.of());
+        fixture = new CaseServicesFixture(
+                CaseServicesFixture.files("licence.bpmn", called), Map.of("work", context -> {}), Map.of());
     }
 
     @AfterAll

@@ -17,7 +17,7 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PartyService;
 import org.chancery.engine.RelocationServiceFixture;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.CompactBpmn;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -75,7 +75,7 @@ class ShardedTrackerTest {
                 .withDataDirectory(directory)
                 .withTimers(TestTimers.FAST);
         try (ShardedEngine engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore())) {
-            engine.shards().add(UngatedEngineFixture.ADMIN, "east", Set.of("31"));
+            engine.shards().add(CaseServicesFixture.ADMIN, "east", Set.of("31"));
             Actor landlord = AllowancePack.createCitizen(engine, AllowancePack.identityNumber(1));
             Actor tenant = AllowancePack.createCitizen(engine, AllowancePack.identityNumber(2));
             Actor resident = AllowancePack.createCitizen(engine, AllowancePack.identityNumber(3));

@@ -5,7 +5,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
@@ -19,11 +21,7 @@ record RatingRepository(Connection connection) {
 
     /** Locks the case, so that a concurrent request waits and then finds it already rated. */
     void lockCase(String caseNumber) {
-        Jdbc.query(
-                connection,
-                "select NUMBER_ from CH_CASE where NUMBER_ = ? for update",
-                row -> row.getString(1),
-                caseNumber);
+        new CaseRepository(connection).lock(caseNumber);
     }
 
     void insert(CaseEntity rated, Grade grade, Instant at, Optional<String> followUp) {
@@ -40,6 +38,7 @@ record RatingRepository(Connection connection) {
     }
 
     void exclude(String caseNumber, Exclusion reason) {
+        lockCase(caseNumber);
         Jdbc.update(connection, "update CH_RATING set EXCLUDED_ = ? where CASE_NUMBER_ = ?", reason, caseNumber);
     }
 
@@ -58,11 +57,12 @@ record RatingRepository(Connection connection) {
     }
 
     Optional<RatedCase> findByFollowUp(String followUp) {
-        return Jdbc.query(
-                        connection,
+        return CaseArchive.of(connection)
+                .queryWithDatabase(source -> Jdbc.query(
+                        source,
                         "select CASE_NUMBER_, SERVICE_, GRADE_ from CH_RATING where FOLLOW_UP_ = ?",
                         row -> new RatedCase(row.getString(1), row.getString(2), Grade.valueOf(row.getString(3))),
-                        followUp)
+                        followUp))
                 .stream()
                 .findFirst();
     }

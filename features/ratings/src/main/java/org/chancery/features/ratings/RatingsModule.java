@@ -10,6 +10,7 @@ import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.persistence.CaseTable;
 import org.chancery.engine.scenario.ScenarioExtension;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
@@ -71,5 +72,10 @@ public final class RatingsModule implements ServiceExtension, CaseExtension, Sce
     @Override
     public List<Sentence> sentences() {
         return RatingSentences.ALL;
+    }
+
+    @Override
+    public List<CaseTable> caseTables() {
+        return List.of(CaseTable.byNumber("CH_RATING", "CASE_NUMBER_"));
     }
 }

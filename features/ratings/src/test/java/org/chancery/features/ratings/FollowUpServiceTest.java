@@ -17,7 +17,7 @@ import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
@@ -35,7 +35,7 @@ import org.operaton.bpm.engine.repository.DeploymentBuilder;
 /** Tests the shipped follow-up service and the model checks that depend on it. */
 class FollowUpServiceTest {
 
-    private static final Actor ANALYST = UngatedEngineFixture.ANALYST;
+    private static final Actor ANALYST = CaseServicesFixture.ANALYST;
     private static final LegalClock LEGAL = TestCalendar.legalClock();
     private static final ServiceBundle REGISTRATION =
             ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, LEGAL);

@@ -11,7 +11,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.RelocationServiceFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
@@ -31,7 +31,7 @@ class ShardedRatingsTest {
         EngineConfig config = RelocationServiceFixture.config("engine-1", directory, context -> {})
                 .withTimers(TestTimers.FAST);
         try (ShardedEngine engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore())) {
-            engine.shards().add(UngatedEngineFixture.ADMIN, "east", Set.of("31"));
+            engine.shards().add(CaseServicesFixture.ADMIN, "east", Set.of("31"));
             Engine east =
                     RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east"));
             RatingService ratings = engine.service(RatingService.class);

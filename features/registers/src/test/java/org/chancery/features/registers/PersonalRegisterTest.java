@@ -34,7 +34,7 @@ import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.RelocationServiceFixture;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
@@ -461,7 +461,7 @@ class PersonalRegisterTest {
         ledger.sides(new InMemorySideLedgers());
         EngineConfig config = RegisterFixture.config("engine-1", directory, pack.with(Map.of("parcels.bpmn", bpmn)));
         try (ShardedEngine engine = ShardedEngine.start(config, ledger, new InMemorySubjectKeyStore())) {
-            engine.shards().add(UngatedEngineFixture.ADMIN, "east", Set.of("31"));
+            engine.shards().add(CaseServicesFixture.ADMIN, "east", Set.of("31"));
             Engine east =
                     RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east"));
             RegisterLoadService loads = engine.service(RegisterLoadService.class);

@@ -30,8 +30,8 @@ public final class CheckpointSigner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointSigner.class);
 
-    /** Under load, a signature and a file for each leaf would cost a sixth of a core. */
-    private static final Duration BATCH_INTERVAL = Duration.ofMillis(50);
+    /** Each checkpoint costs a signature and an fsync on every voter, and a round of cosigning. */
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(250);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 

@@ -6,18 +6,22 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 
 /**
- * Batches one voter's proposals into Raft entries (group commit). While few entries are in flight, a proposal is
- * submitted at once; otherwise it is queued for the next batch. A lone caller never waits, and concurrent callers share
+ * Batches one voter's proposals into Raft entries (group commit). While an entry is in flight, proposals are queued
+ * for the next batch, unless they fill one or that entry is slow. A lone caller never waits, and concurrent callers share
  * the cost of replication and fsync.
  */
 final class ProposalBatcher {
 
     /** Enough for one entry to be written while a second is sent and a third is applied. */
     private static final int MAX_IN_FLIGHT = 3;
+
+    /** An entry that takes longer waits for a network or a disk, so the next one overlaps with it. */
+    private static final long SLOW_ENTRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Keeps entries small relative to a Raft log segment, and quick to apply (a few milliseconds). */
     private static final int MAX_BATCH_SIZE = 128;
@@ -29,6 +33,8 @@ final class ProposalBatcher {
 
     /** Batches with a waiting caller. Callers time out, so a lost Raft reply cannot hold a slot forever. */
     private final List<List<Request>> inFlight = new ArrayList<>();
+
+    private long submittedAt;
 
     /** A proposal whose caller waits. */
     record Request(LedgerReplica member, EntryProposal proposal, PendingAppend pending) {
@@ -67,7 +73,7 @@ final class ProposalBatcher {
         Optional<Request> first = peekAwaited();
         inFlight.removeIf(
                 batch -> batch.stream().noneMatch(queued -> queued.pending().isAwaited()));
-        if (first.isEmpty() || inFlight.size() == MAX_IN_FLIGHT) {
+        if (first.isEmpty() || inFlight.size() == MAX_IN_FLIGHT || !inFlight.isEmpty() && canWait()) {
             return List.of();
         }
         LedgerReplica member = first.get().member();
@@ -82,6 +88,7 @@ final class ProposalBatcher {
             first = peekAwaited();
         }
         inFlight.add(batch);
+        submittedAt = System.nanoTime();
         return batch;
     }
 
@@ -140,5 +147,9 @@ final class ProposalBatcher {
         WithdrawnException() {
             super("a proposer no longer waits", false);
         }
+    }
+
+    private boolean canWait() {
+        return waiting.size() < MAX_BATCH_SIZE && System.nanoTime() - submittedAt < SLOW_ENTRY_NANOS;
     }
 }

@@ -115,6 +115,8 @@ public record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts clust
     }
 
     private static void configureLog(RaftProperties properties) {
+        // Ratis would log each new commit index, which doubles the entries. Raft learns it from the next leader.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRY_POLICY);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(

@@ -17,7 +17,7 @@ import org.chancery.engine.disclosure.DataRequest;
 import org.chancery.engine.disclosure.DataRequest.Channel;
 import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerEntry.Kind;
 import org.chancery.features.access.TrackerService;
@@ -187,8 +187,7 @@ final class RequestEvaluator {
     }
 
     private boolean hasAccount(String subject) {
-        return subjects.isParticipant(subject)
-                || Jdbc.exists(connection, "select 1 from CH_CASE where APPLICANT_ = ? limit 1", subject);
+        return subjects.isParticipant(subject) || new CaseRepository(connection).isApplicant(subject);
     }
 
     private TrackerService.Details describe(Outcome outcome, Optional<String> refusal, boolean ownCase) {

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Breach;
@@ -25,8 +27,8 @@ public record AlertRepository(Connection connection) {
 
     private static final long END_OF_TIME = Long.MAX_VALUE;
 
-    private static final String CASES =
-            " from CH_ALERT a join CH_ALERT_STEP s on s.ALERT_ = a.ID_ join CH_CASE c on c.NUMBER_ = s.DETAIL_ where ";
+    private static final String CASE_STEPS =
+            " from CH_ALERT a join CH_ALERT_STEP s on s.ALERT_ = a.ID_ and s.TYPE_ in ('CASE_OPENED', 'CASE_JOINED')";
 
     List<AlertHistory> findActiveInCity() {
         return read(END_OF_TIME, "a.AUDIENCE_ = '' and a.CLEARED_AT_ is null");
@@ -68,7 +70,8 @@ public record AlertRepository(Connection connection) {
     public Optional<String> findOpenCase(String service, String caseSubject) {
         return Jdbc.first(
                 connection,
-                "select c.NUMBER_" + CASES + "a.CASE_SUBJECT_ = ? and a.SERVICE_ = ? and c.ENDED_AT_ is null limit 1",
+                "select c.NUMBER_" + CASE_STEPS
+                        + " join CH_CASE c on c.NUMBER_ = s.DETAIL_ where a.CASE_SUBJECT_ = ? and a.SERVICE_ = ? and c.ENDED_AT_ is null limit 1",
                 row -> row.getString(1),
                 caseSubject,
                 service);
@@ -79,13 +82,30 @@ public record AlertRepository(Connection connection) {
      * than the case, or than a clerk's decision to join it, because the case may have been decided without it.
      */
     List<String> findSettled() {
-        return Jdbc.strings(
-                connection,
-                "select distinct a.ID_" + CASES
-                        + "a.STATE_ in ('RAISED', 'ACKNOWLEDGED') and a.AUDIENCE_ <> '' and c.ENDED_AT_ is not null"
-                        + " and not exists (select 1 from CH_ALERT_STEP e where e.ALERT_ = a.ID_ and e.TYPE_ in ('RAISED', 'JOINED')"
-                        + " and e.AT_ > case when s.BY_ = '' then c.STARTED_AT_ else s.AT_ end) limit ?",
-                AlertService.PAGE_SIZE);
+        record Link(String alert, String caseNumber, boolean automatic, long linkedAt, long evidenceAt) {}
+        String sql = "select a.ID_, s.DETAIL_, s.BY_, s.AT_, (select max(e.AT_) from CH_ALERT_STEP e"
+                + " where e.ALERT_ = a.ID_ and e.TYPE_ in ('RAISED', 'JOINED'))" + CASE_STEPS
+                + " where a.STATE_ in ('RAISED', 'ACKNOWLEDGED') and a.AUDIENCE_ <> ''"
+                + " and not exists (select 1 from CH_CASE c where c.NUMBER_ = s.DETAIL_ and c.ENDED_AT_ is null)";
+        return Jdbc.query(
+                        connection,
+                        sql,
+                        row -> new Link(
+                                row.getString(1),
+                                row.getString(2),
+                                row.getString(3).isEmpty(),
+                                row.getLong(4),
+                                row.getLong(5)))
+                .stream()
+                .filter(link -> new CaseRepository(connection)
+                        .findSummary(link.caseNumber())
+                        .filter(ended -> link.evidenceAt()
+                                <= (link.automatic() ? ended.startedAt().toEpochMilli() : link.linkedAt()))
+                        .isPresent())
+                .map(Link::alert)
+                .distinct()
+                .limit(AlertService.PAGE_SIZE)
+                .toList();
     }
 
     private List<AlertHistory> readAll(List<String> ids) {
@@ -220,14 +240,12 @@ public record AlertRepository(Connection connection) {
     }
 
     private Map<String, Instant> readCaseEndTimes(long until, String where, Object[] values) {
-        return Jdbc.query(
-                        connection,
-                        "select distinct c.NUMBER_, c.ENDED_AT_" + CASES + where,
-                        row -> Map.entry(row.getString(1), row.getObject(2) == null ? END_OF_TIME : row.getLong(2)),
-                        values)
-                .stream()
-                .filter(end -> end.getValue() != END_OF_TIME && end.getValue() <= until)
-                .collect(toMap(Map.Entry::getKey, end -> Instant.ofEpochMilli(end.getValue())));
+        return Jdbc.strings(connection, "select distinct s.DETAIL_" + CASE_STEPS + " where " + where, values).stream()
+                .flatMap(number -> new CaseRepository(connection).findSummary(number).stream())
+                .filter(file -> file.endedAt()
+                        .filter(end -> end.toEpochMilli() <= until)
+                        .isPresent())
+                .collect(toMap(CaseEntity::number, file -> file.endedAt().orElseThrow()));
     }
 
     private <T> Map<String, List<T>> readChildRows(

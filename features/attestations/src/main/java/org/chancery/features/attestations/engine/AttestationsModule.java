@@ -16,6 +16,7 @@ import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.persistence.CaseTable;
 import org.chancery.engine.scenario.ScenarioExtension;
 import org.chancery.engine.scenario.ScenarioExtension.Sentence;
 import org.chancery.engine.template.TaskTemplate;
@@ -147,5 +148,11 @@ public final class AttestationsModule
     @Override
     public List<String> messageBundles() {
         return List.of("org.chancery.features.attestations.messages");
+    }
+
+    @Override
+    public List<CaseTable> caseTables() {
+        return List.of(
+                CaseTable.byNumber("CH_PREPARED_DOCUMENT", "CASE_"), CaseTable.byNumber("CH_SIGNATURE", "CASE_"));
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.attestations.pki.PasskeySignature;
 import org.chancery.ledger.SubjectKeyStore;
@@ -64,6 +65,7 @@ record PreparedDocumentRepository(Connection connection, SubjectKeyStore keys, S
     }
 
     List<Document> findAll() {
+        new CaseRepository(connection).findByNumber(caseNumber); // it may be archived
         return Jdbc.query(
                 connection,
                 "select NUMBER_, DETAILS_ from CH_PREPARED_DOCUMENT where CASE_ = ? order by NUMBER_",

@@ -1,9 +1,9 @@
 package org.chancery.features.city.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
-import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
+import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
 
 import java.time.Clock;
 import java.util.List;

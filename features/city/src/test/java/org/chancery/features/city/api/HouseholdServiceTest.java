@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.Actor.TWIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
-import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
+import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,8 +31,8 @@ import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.LicenceNodeFixture;
 import org.chancery.engine.SubjectErasure;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.cases.UngatedEngineFixture;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.features.city.api.HouseholdKeyProvider.Key;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EachDatabase
 class HouseholdServiceTest {
 
-    private static final Actor OPERATOR = UngatedEngineFixture.person("p-city", "city", Role.CITY_OPERATOR, "city");
+    private static final Actor OPERATOR = CaseServicesFixture.person("p-city", "city", Role.CITY_OPERATOR, "city");
 
     private static LicenceNodeFixture node;
     private static FaultyKeyStore store;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.RelocationServiceFixture.RETRY;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ import org.chancery.engine.RelocationServiceFixture;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.StatisticsModels;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
@@ -211,13 +211,13 @@ class ProcessMiningServiceTest {
         complete(1, AMR_LI, number, "fine");
         complete(1, TAX_ZHAO, number, "fine");
 
-        CaseHistory seen = histories(UngatedEngineFixture.person("p-head", "tax", Role.SUPERVISOR, "tax"))
+        CaseHistory seen = histories(CaseServicesFixture.person("p-head", "tax", Role.SUPERVISOR, "tax"))
                 .getFirst();
         assertThat(seen.activityRuns())
                 .extracting(activity -> activity.step().element())
                 .containsExactly("tax");
         assertThat(seen.flows()).isEmpty();
-        assertThat(histories(UngatedEngineFixture.person("p-other", "bank", Role.SUPERVISOR, "bank")))
+        assertThat(histories(CaseServicesFixture.person("p-other", "bank", Role.SUPERVISOR, "bank")))
                 .isEmpty();
         assertThatThrownBy(() -> analysis(TAX_ZHAO)).isInstanceOf(EngineException.NotPermitted.class);
         assertThatThrownBy(() -> mining.count(

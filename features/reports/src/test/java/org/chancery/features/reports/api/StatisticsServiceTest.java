@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.RelocationServiceFixture.RETRY;
-import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
-import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
-import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
-import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
-import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
-import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
-import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
+import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
+import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import org.chancery.engine.OrganisationService;
 import org.chancery.engine.RelocationServiceFixture;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.StatisticsModels;
-import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
@@ -62,8 +62,8 @@ class StatisticsServiceTest {
 
     private static final String WEST = "6501";
     private static final String EAST = "3101";
-    private static final Actor OPERATOR = UngatedEngineFixture.person("p-operator", "it", Role.PROCESS_OPERATOR);
-    private static final Actor TAX_HEAD = UngatedEngineFixture.person("p-head", "tax", Role.SUPERVISOR, "tax");
+    private static final Actor OPERATOR = CaseServicesFixture.person("p-operator", "it", Role.PROCESS_OPERATOR);
+    private static final Actor TAX_HEAD = CaseServicesFixture.person("p-head", "tax", Role.SUPERVISOR, "tax");
 
     private static final StatisticsModels.ManualClock TIME = new StatisticsModels.ManualClock();
     private static ShardedEngine engine;
@@ -206,8 +206,8 @@ class StatisticsServiceTest {
                         .durations()
                         .count())
                 .isEqualTo(4);
-        Actor lent = UngatedEngineFixture.person("p-lent", "amr", Role.SUPERVISOR, "tax");
-        Actor elsewhere = UngatedEngineFixture.person("p-bank", "bank", Role.SUPERVISOR, "bank");
+        Actor lent = CaseServicesFixture.person("p-lent", "amr", Role.SUPERVISOR, "tax");
+        Actor elsewhere = CaseServicesFixture.person("p-bank", "bank", Role.SUPERVISOR, "bank");
         for (Actor other : List.of(lent, elsewhere)) {
             assertThat(statistics.closedCases(other, period())).isEmpty();
             assertThat(statistics.steps(other, "permit", model, period())).isEmpty();
@@ -216,12 +216,12 @@ class StatisticsServiceTest {
 
     @Test
     void supervisorSeesNoStatisticsOfAnotherDistrict() {
-        Actor head = UngatedEngineFixture.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
+        Actor head = CaseServicesFixture.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
         OrganisationService organisation = engine.organisation();
         organisation.enrol(List.of(
                 head,
-                UngatedEngineFixture.person("p-registrar", "amr", Role.CLERK, "amr"),
-                UngatedEngineFixture.person("p-inspector", "fire", Role.CLERK, "fire")));
+                CaseServicesFixture.person("p-registrar", "amr", Role.CLERK, "amr"),
+                CaseServicesFixture.person("p-inspector", "fire", Role.CLERK, "fire")));
         organisation.saveDepartment(ADMIN, new OrganisationService.Department("tax-east", "tax", "East", Set.of(EAST)));
         organisation.savePosition(
                 ADMIN, new OrganisationService.Position("head", "tax-east", "Head", Set.of("tax"), Set.of()));

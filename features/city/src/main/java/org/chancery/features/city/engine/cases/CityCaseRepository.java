@@ -1,7 +1,5 @@
 package org.chancery.features.city.engine.cases;
 
-import static org.chancery.engine.persistence.CaseHistoryService.joinVariable;
-
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Instant;
@@ -11,11 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseHistoryService.OpenActivity;
+import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.city.api.CityCaseService;
@@ -28,6 +29,9 @@ record CityCaseRepository(Connection connection) {
 
     private static final String TWIN = Actor.TWIN.personId();
 
+    /** Each case is read from the ledger, and not every service measures an effect. */
+    private static final int MAX_CASES_FOR_EFFECTS = 1_000;
+
     /** Hashes an idempotency key for {@code CH_CASE}. Applicants' keys are hashed differently. */
     static String hashKey(String key) {
         return RecordDigests.hash(("ex officio\n" + key).getBytes(StandardCharsets.UTF_8));
@@ -37,34 +41,44 @@ record CityCaseRepository(Connection connection) {
         return new CaseRepository(connection).findByIdempotencyKey(hashKey(key)).map(CaseEntity::number);
     }
 
-    /**
-     * Finds the open cases with two queries, regardless of their number.
-     *
-     * @param moment empty for now
-     */
+    /** @param moment empty for now */
     List<CityCase> findOpenAt(Optional<Instant> moment) {
-        long at = moment.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
-        String open = " where c.APPLICANT_ = ? and c.STARTED_AT_ <= ? and (c.ENDED_AT_ is null or c.ENDED_AT_ > ?)";
-        Map<String, List<OpenActivity>> activities = CaseHistoryService.findOpenActivities(connection, TWIN, moment)
-                .collect(Collectors.groupingBy(OpenActivity::root));
-        return Jdbc.query(
-                connection,
-                "select c.NUMBER_, c.SERVICE_, c.DEFINITION_ID_, subject.TEXT_, c.STARTED_AT_, c.ROOT_ID_ from CH_CASE c"
-                        + joinVariable("subject", CityCaseService.SUBJECT) + open
-                        + " order by c.STARTED_AT_ desc, c.NUMBER_",
-                row -> new CityCase(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getString(4),
-                        Instant.ofEpochMilli(row.getLong(5)),
-                        tokens(activities.getOrDefault(row.getString(6), List.of())),
-                        activities.getOrDefault(row.getString(6), List.of()).stream()
+        String order = " order by STARTED_AT_ desc, NUMBER_";
+        List<String> numbers = moment.map(at -> CaseArchive.of(connection)
+                        .query(projection -> Jdbc.strings(
+                                projection,
+                                "select NUMBER_ from CH_CASE where APPLICANT_ = ? and STARTED_AT_ <= ? and (ENDED_AT_ is null or ENDED_AT_ > ?)"
+                                        + order,
+                                TWIN,
+                                at,
+                                at)))
+                .orElseGet(() -> Jdbc.strings(
+                        connection,
+                        "select NUMBER_ from CH_CASE where APPLICANT_ = ? and ENDED_AT_ is null" + order,
+                        TWIN));
+        return summaries(numbers)
+                .flatMap(file -> toCityCase(file, moment).stream())
+                .toList();
+    }
+
+    private Stream<CaseEntity> summaries(List<String> numbers) {
+        return numbers.stream().flatMap(number -> new CaseRepository(connection).findSummary(number).stream());
+    }
+
+    private Optional<CityCase> toCityCase(CaseEntity file, Optional<Instant> moment) {
+        List<OpenActivity> activities = CaseHistoryService.findOpenActivities(connection, file, moment);
+        return Optional.ofNullable(CaseHistoryService.findTextVariables(connection, file.rootId())
+                        .get(CityCaseService.SUBJECT))
+                .map(subject -> new CityCase(
+                        file.number(),
+                        file.service(),
+                        file.definitionId(),
+                        subject,
+                        file.startedAt(),
+                        tokens(activities),
+                        activities.stream()
                                 .flatMap(activity -> activity.due().stream())
-                                .min(Comparator.naturalOrder())),
-                TWIN,
-                at,
-                at);
+                                .min(Comparator.naturalOrder())));
     }
 
     /** Returns the elements of the active instances that have no children. */
@@ -79,36 +93,47 @@ record CityCaseRepository(Connection connection) {
     }
 
     List<Value> findValueHistory(String number, String variable) {
-        return CaseHistoryService.findValues(connection, number, TWIN, variable, Value::new);
+        return summaries(List.of(number))
+                .filter(CaseEntity::isOpenedByTwin)
+                .flatMap(file -> CaseHistoryService.findValues(connection, file.rootId(), variable).entrySet().stream())
+                .map(value -> new Value(value.getKey(), value.getValue()))
+                .toList();
     }
 
+    /** Returns the effects of the latest ended cases, newest first. */
     List<Effect> findEffects(int limit) {
-        return Jdbc.query(
-                connection,
-                "select c.NUMBER_, c.SERVICE_, subject.TEXT_, what.TEXT_, coalesce(earlier.DOUBLE_, earlier.LONG_),"
-                        + " coalesce(later.DOUBLE_, later.LONG_), c.ENDED_AT_,"
-                        + " (select max(l.LEAF_) from CH_LEAF_CASE l where l.CASE_ = c.NUMBER_),"
-                        + " coalesce(forecast.DOUBLE_, forecast.LONG_) from CH_CASE c"
-                        + joinVariable("subject", CityCaseService.SUBJECT)
-                        + joinVariable("what", "effectOf")
-                        + joinVariable("earlier", "effectBefore")
-                        + joinVariable("later", "effectAfter")
-                        + " left" + joinVariable("forecast", "effectWithout")
-                        + " where c.APPLICANT_ = ? and c.ENDED_AT_ is not null and what.TEXT_ <> ''"
-                        + " and coalesce(earlier.DOUBLE_, earlier.LONG_) is not null"
-                        + " and coalesce(later.DOUBLE_, later.LONG_) is not null"
-                        + " order by c.ENDED_AT_ desc, c.NUMBER_ limit ?",
-                row -> new Effect(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getString(4),
-                        row.getDouble(5),
-                        row.getDouble(6),
-                        row.getObject(9) == null ? Optional.empty() : Optional.of(row.getDouble(9)),
-                        Instant.ofEpochMilli(row.getLong(7)),
-                        row.getLong(8)),
-                TWIN,
-                limit);
+        List<String> numbers = CaseArchive.of(connection)
+                .query(projection -> Jdbc.strings(
+                        projection,
+                        "select NUMBER_ from CH_CASE where APPLICANT_ = ? and ENDED_AT_ is not null order by ENDED_AT_ desc, NUMBER_ limit ?",
+                        TWIN,
+                        MAX_CASES_FOR_EFFECTS));
+        return summaries(numbers)
+                .flatMap(file -> toEffect(file).stream())
+                .limit(limit)
+                .toList();
+    }
+
+    private Optional<Effect> toEffect(CaseEntity file) {
+        Map<String, Object> values = CaseHistoryService.findVariables(connection, file.rootId());
+        if (values.get(CityCaseService.SUBJECT) instanceof String subject
+                && values.get("effectOf") instanceof String what
+                && !what.isEmpty()
+                && values.get("effectBefore") instanceof Number before
+                && values.get("effectAfter") instanceof Number after) {
+            return Optional.of(new Effect(
+                    file.number(),
+                    file.service(),
+                    subject,
+                    what,
+                    before.doubleValue(),
+                    after.doubleValue(),
+                    values.get("effectWithout") instanceof Number forecast
+                            ? Optional.of(forecast.doubleValue())
+                            : Optional.empty(),
+                    file.endedAt().orElseThrow(),
+                    new CaseLeafRepository(connection).findByCase(file.number()).getLast()));
+        }
+        return Optional.empty();
     }
 }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.template.IssueNumberTask;
@@ -21,8 +22,9 @@ record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
     private record ClosedCase(String number, String service, String root, String definition, Instant at) {}
 
     List<Grant> findSince(Instant since, Set<String> facts, int limit) {
-        return Jdbc.query(
-                        connection,
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(
+                        projection,
                         "select NUMBER_, SERVICE_, ROOT_ID_, DEFINITION_ID_, ENDED_AT_ from CH_CASE where ENDED_AT_ >= ?"
                                 + " and STATUS_ in (?, ?) and APPLICANT_ <> ? order by ENDED_AT_ limit ?",
                         row -> new ClosedCase(
@@ -35,7 +37,7 @@ record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
                         Status.GRANTED,
                         Status.GRANTED_IN_PART,
                         Actor.TWIN.personId(),
-                        limit)
+                        limit))
                 .stream()
                 .map(closed -> toGrant(closed, facts))
                 .toList();

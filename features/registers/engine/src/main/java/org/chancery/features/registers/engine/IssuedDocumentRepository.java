@@ -7,6 +7,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.persistence.CaseArchive;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 
@@ -45,11 +47,16 @@ record IssuedDocumentRepository(Connection connection) {
     }
 
     Optional<Stored> find(String code) {
+        CaseArchive.of(connection)
+                .queryWithDatabase(
+                        source -> Jdbc.strings(source, "select CASE_ from CH_ISSUED_DOCUMENT where CODE_ = ?", code))
+                .forEach(new CaseRepository(connection)::findByNumber);
         return Jdbc.first(
                 connection, "select * from CH_ISSUED_DOCUMENT where CODE_ = ?", IssuedDocumentRepository::read, code);
     }
 
     List<Stored> findByCase(String caseNumber) {
+        new CaseRepository(connection).findByNumber(caseNumber); // it may be archived
         return Jdbc.query(
                 connection,
                 "select * from CH_ISSUED_DOCUMENT where CASE_ = ? order by ISSUED_ON_, VERSION_, TYPE_, CODE_ limit 100",
@@ -58,18 +65,19 @@ record IssuedDocumentRepository(Connection connection) {
     }
 
     List<Stored> findByHolder(String personId, int offset, int limit) {
-        return Jdbc.query(
-                connection,
-                "select d.* from (select NUMBER_, '' as PARTY_ from CH_CASE where APPLICANT_ = ?"
-                        + " union all select CASE_NUMBER_, PARTY_ from CH_PARTY where PERSON_ID_ = ?) own"
-                        + " join CH_ISSUED_DOCUMENT d on d.CASE_ = own.NUMBER_ and coalesce(d.PARTY_, '') = own.PARTY_"
-                        + " join CH_CASE c on c.NUMBER_ = d.CASE_"
-                        + " order by d.ISSUED_ON_ desc, c.STARTED_AT_ desc, d.CODE_ limit ? offset ?",
-                IssuedDocumentRepository::read,
-                personId,
-                personId,
-                limit,
-                offset);
+        List<String> codes = CaseArchive.of(connection)
+                .query(projection -> Jdbc.strings(
+                        projection,
+                        "select d.CODE_ from (select NUMBER_, '' as PARTY_ from CH_CASE where APPLICANT_ = ?"
+                                + " union all select CASE_NUMBER_, PARTY_ from CH_PARTY where PERSON_ID_ = ?) own"
+                                + " join CH_ISSUED_DOCUMENT d on d.CASE_ = own.NUMBER_ and coalesce(d.PARTY_, '') = own.PARTY_"
+                                + " join CH_CASE c on c.NUMBER_ = d.CASE_"
+                                + " order by d.ISSUED_ON_ desc, c.STARTED_AT_ desc, d.CODE_ limit ? offset ?",
+                        personId,
+                        personId,
+                        limit,
+                        offset));
+        return codes.stream().flatMap(code -> find(code).stream()).toList();
     }
 
     private static Stored read(ResultSet row) throws SQLException {

@@ -15,6 +15,7 @@ import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
+import org.chancery.engine.persistence.CaseTable;
 import org.chancery.engine.scenario.ScenarioExtension;
 import org.chancery.engine.scenario.ScenarioExtension.Sentence;
 import org.chancery.engine.template.TaskTemplate;
@@ -136,5 +137,10 @@ public final class RegistersModule
     @Override
     public List<String> messageBundles() {
         return List.of("org.chancery.features.registers.messages", "org.chancery.features.registers.screens");
+    }
+
+    @Override
+    public List<CaseTable> caseTables() {
+        return List.of(CaseTable.byNumber("CH_ISSUED_DOCUMENT", "CASE_"));
     }
 }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.reports.api.StatisticsService.Period;
@@ -23,7 +24,8 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
     long count(Connection connection) {
         List<Object> values = new ArrayList<>();
         String sql = "select count(*)" + fromClause(period.from().toEpochMilli(), values);
-        return Jdbc.query(connection, sql, row -> row.getLong(1), values.toArray())
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(projection, sql, row -> row.getLong(1), values.toArray()))
                 .getFirst();
     }
 
@@ -34,11 +36,12 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
                 + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit " + size;
         values.addAll(List.of(at, number));
         CaseLeafRepository leaves = new CaseLeafRepository(connection);
-        return Jdbc.query(
-                        connection,
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(
+                        projection,
                         sql,
                         row -> new Row(row.getLong(1), row.getString(2), row.getString(3)),
-                        values.toArray())
+                        values.toArray()))
                 .stream()
                 .map(row -> new EndedCase(
                         row.at(),

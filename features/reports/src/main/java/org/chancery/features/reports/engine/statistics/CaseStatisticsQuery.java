@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.features.reports.api.DurationHistogram.Bucket;
@@ -59,8 +60,9 @@ record CaseStatisticsQuery(Connection connection, StatisticsScope scope) {
     List<ClosedCases> countClosed(Period period) {
         List<Object> values = new ArrayList<>(List.of(period.from(), period.until()));
         String sql = CLOSED.formatted(DurationBuckets.bucketOf(MILLIS), MILLIS, scope.caseCondition(values));
-        return StatisticsMerger.mergeClosed(
-                Jdbc.query(connection, sql, CaseStatisticsQuery::mapBucket, values.toArray()).stream());
+        return StatisticsMerger.mergeClosed(CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(projection, sql, CaseStatisticsQuery::mapBucket, values.toArray()))
+                .stream());
     }
 
     private static ClosedCases mapBucket(ResultSet row) throws SQLException {

@@ -1,13 +1,13 @@
 package org.chancery.features.reports.engine.statistics;
 
-/** SQL expressions that assign durations to the histogram buckets of {@link org.chancery.features.reports.api.DurationHistogram}. */
+/** SQLite expressions that assign durations to the histogram buckets of {@link org.chancery.features.reports.api.DurationHistogram}. */
 public final class DurationBuckets {
 
     private DurationBuckets() {}
 
     /** Clamps a duration to zero, since a new leader's clock may be behind the previous leader's. */
     static String nonNegative(String expression) {
-        return "greatest(" + expression + ", 0)";
+        return "max(" + expression + ", 0)";
     }
 
     /** Uses 100 buckets per power of e; about 2,400 cover a millisecond to a year. */

@@ -8,7 +8,6 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.task.ActorAuthority;
 
@@ -42,7 +41,7 @@ public record StatisticsScope(Optional<WorkScope> workScope) {
      */
     public String caseCondition(List<Object> values) {
         return workScope
-                .map(own -> own.groups().isEmpty() ? "1 = 0" : CaseHistoryService.handledWithin(own, values))
+                .map(own -> own.groups().isEmpty() ? "1 = 0" : own.handles("c", values))
                 .map(condition -> " and " + condition)
                 .orElse("");
     }

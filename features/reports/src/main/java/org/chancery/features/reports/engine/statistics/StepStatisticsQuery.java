@@ -5,13 +5,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.features.reports.api.DurationHistogram;
@@ -19,16 +20,13 @@ import org.chancery.features.reports.api.DurationHistogram.Bucket;
 import org.chancery.features.reports.api.StatisticsService.CurrentLoad;
 import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.features.reports.api.StatisticsService.Step;
-import org.operaton.bpm.engine.impl.pvm.runtime.ActivityInstanceState;
 
 /**
- * Counts the activity instances of one definition in the engine's history. The ended instances of a step are one range
- * of the covering index {@code CH_STEP_DURATIONS}, so no table rows are read for them.
+ * Counts the activity instances of one definition in the case projection. The instances of a step are one range of the
+ * covering index {@code STEP_DURATIONS}, so no table rows are read for them.
  */
 final class StepStatisticsQuery {
 
-    private static final DateTimeFormatter TIMESTAMP =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
     private static final String ROOT = "r.ROOT_PROC_INST_ID_";
 
     private final String definition;
@@ -52,16 +50,19 @@ final class StepStatisticsQuery {
                 "ACT_RU_INCIDENT i join ACT_RU_EXECUTION r on r.ID_ = i.PROC_INST_ID_ where i.PROC_DEF_ID_ = ?");
     }
 
-    /** Queries all steps at once, because H2 scans all open instances even for one step. */
     private Map<String, Long> countOverdue(Connection connection, List<ModelStep> steps, Instant now) {
-        List<Object> values = new ArrayList<>();
-        steps.forEach(step -> step.target()
-                .ifPresent(target -> values.addAll(List.of(step.id(), TIMESTAMP.format(now.minus(target))))));
-        if (values.isEmpty()) {
-            return Map.of();
-        }
-        String from = CaseHistoryService.activitiesOpenSince(values.size() / 2);
-        return countByElement(connection, "r.ACT_ID_", from, values.toArray());
+        String from = CaseHistoryService.steps() + " and END_TIME_ is null and START_TIME_ < ?";
+        return CaseArchive.of(connection).query(projection -> {
+            Map<String, Long> counts = new HashMap<>();
+            steps.forEach(step -> step.target()
+                    .ifPresent(target -> counts.putAll(
+                            countByElement(projection, "r.ACT_ID_", from, step.id(), micros(now.minus(target))))));
+            return counts;
+        });
+    }
+
+    private static long micros(Instant time) {
+        return TimeUnit.MILLISECONDS.toMicros(time.toEpochMilli());
     }
 
     /** @param more the parameters of {@code from} after the definition */
@@ -107,21 +108,23 @@ final class StepStatisticsQuery {
     }
 
     private List<BucketRow> queryEnded(Connection connection, ModelStep step, Period period) {
-        String millis = DurationBuckets.nonNegative("DURATION_");
+        String millis = DurationBuckets.nonNegative("(END_TIME_ - START_TIME_) / 1000");
         long target = step.target().map(Duration::toMillis).orElse(Long.MAX_VALUE);
-        String groups = "ACT_INST_STATE_, DURATION_ > " + target + ", " + DurationBuckets.bucketOf(millis);
-        List<Object> values = new ArrayList<>(
-                List.of(definition, step.id(), TIMESTAMP.format(period.from()), TIMESTAMP.format(period.until())));
+        String groups =
+                CaseHistoryService.CANCELLED + ", " + millis + " > " + target + ", " + DurationBuckets.bucketOf(millis);
+        List<Object> values =
+                new ArrayList<>(List.of(definition, step.id(), micros(period.from()), micros(period.until())));
         String sql = "select " + groups + ", count(*), max(" + millis + ") from "
-                + CaseHistoryService.activitiesEndedBetween()
+                + CaseHistoryService.steps() + " and END_TIME_ >= ? and END_TIME_ < ?"
                 + scope.activityCondition(ROOT, values) + " group by " + groups;
-        return Jdbc.query(connection, sql, StepStatisticsQuery::mapRow, values.toArray());
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(projection, sql, StepStatisticsQuery::mapRow, values.toArray()));
     }
 
     /** Splits the bucket that contains the target, so that no percentile is reported on the wrong side of it. */
     private static BucketRow mapRow(ResultSet row) throws SQLException {
         boolean overTarget = row.getBoolean(2);
         Bucket bucket = new Bucket(2 * (int) row.getDouble(3) + (overTarget ? 1 : 0), row.getLong(4), row.getLong(5));
-        return new BucketRow(row.getInt(1) == ActivityInstanceState.CANCELED.getStateCode(), overTarget, bucket);
+        return new BucketRow(row.getBoolean(1), overTarget, bucket);
     }
 }

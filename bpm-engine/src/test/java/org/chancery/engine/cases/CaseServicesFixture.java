@@ -1,9 +1,9 @@
 package org.chancery.engine.cases;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.util.HashMap;
@@ -23,19 +23,22 @@ import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ServiceTaskHandler;
 import org.chancery.engine.UserTaskService;
-import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.archive.HistoryQueryExecutor;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.gate.SharedMappingsEngineConfiguration;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.GatedDataSource;
+import org.chancery.engine.gate.ProcessEngineConfigurer;
 import org.chancery.engine.node.EngineBootstrap;
+import org.chancery.engine.recovery.GatedEngineFixture;
+import org.chancery.engine.recovery.GenesisInitializer;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.operaton.bpm.engine.ProcessEngine;
-import org.operaton.bpm.engine.ProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
-import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
 
-/** All case services on a plain in-memory Operaton engine, without the commit gate. */
-public final class UngatedEngineFixture implements AutoCloseable {
+/** All case services on an in-memory ledger, without recovery or integrity checks. */
+public final class CaseServicesFixture implements AutoCloseable {
 
     public static final Actor FOUNDER = person("p-founder", "public", Role.APPLICANT);
     public static final Actor OTHER_APPLICANT = person("p-stranger", "public", Role.APPLICANT);
@@ -48,17 +51,15 @@ public final class UngatedEngineFixture implements AutoCloseable {
     public static final Actor SECOND_OFFICER = person("p-officer-2", "privacy", Role.DATA_OFFICER);
     public static final Actor ANALYST = person("p-analyst", "it", Role.ANALYST);
 
-    private final Optional<EngineConfig.Database.Postgres> server =
-            DatabaseFixture.POSTGRES ? Optional.of(DatabaseFixture.withSchema()) : Optional.empty();
-    private final String url = server.map(EngineConfig.Database.Postgres::url)
-            .orElseGet(() -> "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000");
-    private final String user = server.map(EngineConfig.Database.Postgres::user).orElse("sa");
+    private final HikariDataSource database = GatedEngineFixture.newDatabase();
+    private final CommitGate gate;
+    private final HistoryQueryExecutor history;
     public final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
     public final StandaloneProcessEngineConfiguration configuration;
     public final ProcessEngine engine;
     public final EngineBootstrap.Components services;
 
-    public UngatedEngineFixture(
+    public CaseServicesFixture(
             Map<String, byte[]> resources,
             Map<String, ServiceTaskHandler> handlers,
             Map<String, FieldValidator> checks) {
@@ -70,27 +71,25 @@ public final class UngatedEngineFixture implements AutoCloseable {
                 checks,
                 false);
         EngineBootstrap bootstrap = new EngineBootstrap(config, keys);
-        configuration = new SharedMappingsEngineConfiguration();
-        configuration.setProcessEngineName("workbench-" + UUID.randomUUID());
-        configuration.setJdbcUrl(url);
-        configuration.setJdbcUsername(user);
-        server.ifPresent(postgres -> configuration.setJdbcDriver("org.postgresql.Driver"));
-        configuration.setDatabaseSchemaUpdate(ProcessEngineConfiguration.DB_SCHEMA_UPDATE_FALSE);
-        configuration.setHistory(ProcessEngineConfiguration.HISTORY_FULL);
-        configuration.setIdGenerator(new StrongUuidGenerator());
-        configuration.setJobExecutorActivate(false);
-        configuration.setMetricsEnabled(false);
-        configuration.getProcessEnginePlugins().add(bootstrap.plugin());
-        if (server.isEmpty()) {
-            createSchema();
+        InMemoryLedger ledger = new InMemoryLedger();
+        try {
+            gate = new GenesisInitializer(new SchemaInstaller())
+                    .prepare("engine-1", database, ledger, config.clock(), CommitFailpoints.NONE, 0);
+        } catch (SQLException | InterruptedException e) {
+            throw new IllegalStateException(e);
         }
+        gate.open(ledger.writableTerm().orElseThrow());
+        configuration = ProcessEngineConfigurer.configure(
+                "services-" + UUID.randomUUID(),
+                new GatedDataSource(database, gate),
+                config.clock(),
+                List.of(bootstrap.plugin()),
+                Map.of(),
+                Optional.of(gate));
         engine = configuration.buildProcessEngine();
-        services = bootstrap.open(
-                configuration,
-                new InMemoryLedger(),
-                leaf -> Optional.empty(),
-                name -> Optional.empty(),
-                Optional::empty);
+        history = new HistoryQueryExecutor(configuration, gate, ledger, Optional.empty());
+        services =
+                bootstrap.open(configuration, ledger, gate::readPrivatePart, name -> Optional.empty(), Optional::empty);
         services.deployServices().run();
     }
 
@@ -128,23 +127,20 @@ public final class UngatedEngineFixture implements AutoCloseable {
                 .orElseThrow();
     }
 
-    private void createSchema() {
-        try (Connection connection = connection()) {
-            connection.setAutoCommit(false);
-            new SchemaInstaller().create(connection);
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
+    /** Returns a connection that bypasses the gate, in autocommit mode. */
     public Connection connection() throws SQLException {
-        return DriverManager.getConnection(url, user, "");
+        Connection connection = database.getConnection();
+        connection.setAutoCommit(true);
+        return connection;
     }
 
     @Override
     public void close() {
         services.leaderTasks().close();
+        history.close();
         engine.close();
+        gate.projection().close();
+        database.close();
     }
 
     public static Actor person(String id, String organisation, Role role, String... groups) {

@@ -1,4 +1,4 @@
-package org.chancery.engine.recovery;
+package org.chancery.engine.rowimage;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -8,12 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.rowimage.TableDefinition;
-import org.chancery.engine.rowimage.TableId;
 
 /** Applies row images in order on one connection. Prepared statements are cached per table and column set. */
-final class RowImageApplier implements AutoCloseable {
+public final class RowImageApplier implements AutoCloseable {
 
     private static final int MAX_PREPARED = 512;
 
@@ -22,31 +19,12 @@ final class RowImageApplier implements AutoCloseable {
     private final Connection connection;
     private final Map<StatementKey, PreparedStatement> prepared = new HashMap<>();
 
-    RowImageApplier(Connection connection) {
+    public RowImageApplier(Connection connection) {
         this.connection = connection;
     }
 
-    /** @throws LedgerDivergenceException if an expected row is missing or an unexpected one exists */
-    void apply(long leaf, List<RowImage> images) throws SQLException {
-        for (RowImage image : images) {
-            int count;
-            try {
-                count = execute(image);
-            } catch (SQLException e) {
-                if (e.getSQLState() != null && e.getSQLState().startsWith("23")) {
-                    throw new LedgerDivergenceException(
-                            leaf, image.change() + " " + describe(image) + ": " + e.getMessage(), e);
-                }
-                throw e;
-            }
-            if (count != 1) {
-                throw new LedgerDivergenceException(
-                        leaf, image.change() + " " + describe(image) + " found no row", null);
-            }
-        }
-    }
-
-    private int execute(RowImage image) throws SQLException {
+    /** @return the number of changed rows: 0 if the row of an update or a delete is missing */
+    public int apply(RowImage image) throws SQLException {
         PreparedStatement statement = prepare(image);
         TableDefinition table = image.table();
         int next = 1;
@@ -91,10 +69,6 @@ final class RowImageApplier implements AutoCloseable {
             case UPDATE -> "UPDATE " + table.name() + " SET " + sets + " WHERE " + table.keyPredicate();
             case DELETE -> "DELETE FROM " + table.name() + " WHERE " + table.keyPredicate();
         };
-    }
-
-    private static String describe(RowImage image) {
-        return image.table().name() + " " + image.table().formatKey(image.key());
     }
 
     @Override

@@ -1,0 +1,319 @@
+package org.chancery.engine.projection;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.chancery.engine.DaemonThreads;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.ledger.Ledger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * Projects the ledger into tables for lists, searches and statistics, which cover open and archived cases. A module
+ * declares them in {@code schema/MODULE/projection.sql}: each receives the changes of the gated or history table of the
+ * same name, in the columns that it declares. Archiving deletes nothing from them.
+ *
+ * <p>A query first projects what the database has applied, so callers see their own writes. A file that is missing,
+ * damaged or altered is rebuilt. Without {@link #start}, the tables are held in memory. Thread-safe.
+ */
+public final class CaseProjection implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CaseProjection.class);
+
+    private static final int BATCH_LEAVES = 500;
+    private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Verification pauses for this long after each row, on average, which is about twice the time of the row. */
+    private static final long PAUSE_NANOS_PER_ROW = 10_000;
+
+    private static final int ROWS_PER_PAUSE = 1_000;
+
+    private static final Set<SQLiteErrorCode> DAMAGE =
+            Set.of(SQLiteErrorCode.SQLITE_CORRUPT, SQLiteErrorCode.SQLITE_NOTADB);
+
+    /**
+     * What one leaf changes.
+     *
+     * @param images changes of gated tables and of the history
+     * @param historyRoots the root process instances whose history it changes
+     * @param archivedRoots the root process instances of the cases that it archives
+     */
+    public record LeafChanges(List<RowImage> images, Set<String> historyRoots, Set<String> archivedRoots) {}
+
+    /** Reads from the projection. It must not write, close the connection, or wait for a lock in the database. */
+    @FunctionalInterface
+    public interface Query<T> {
+        T run(Connection projection) throws SQLException;
+    }
+
+    private final Ledger ledger;
+    private final LongFunction<Optional<LeafChanges>> source;
+    private final LongSupplier appliedSize;
+    private final ReentrantLock writeLock = new ReentrantLock(true);
+
+    private volatile Optional<Path> path = Optional.empty();
+    private volatile List<ScheduledExecutorService> executors = List.of();
+    private volatile ProjectionFile file;
+    private volatile boolean verified;
+    private volatile boolean closed;
+    private String loggedFailure;
+
+    /** @param appliedSize supplies the highest leaf that the database has applied, plus one */
+    public CaseProjection(Ledger ledger, LongFunction<Optional<LeafChanges>> source, LongSupplier appliedSize) {
+        this.ledger = ledger;
+        this.source = source;
+        this.appliedSize = appliedSize;
+    }
+
+    /**
+     * Stores the projection in a file, and follows the ledger in the background. Call it before any query. The whole
+     * file is verified once a day, and now unless it is exactly as the last {@link #close} left it.
+     */
+    public void start(Path target) {
+        path = Optional.of(target);
+        verified = !Files.exists(target) || isAsClosed(target);
+        executors =
+                List.of(DaemonThreads.scheduler("case-projection"), DaemonThreads.scheduler("case-projection-check"));
+        long follow = FOLLOW_INTERVAL.toMillis();
+        executors.getFirst().scheduleWithFixedDelay(this::follow, follow, follow, TimeUnit.MILLISECONDS);
+        executors
+                .getLast()
+                .scheduleWithFixedDelay(
+                        this::verify,
+                        verified ? VERIFY_INTERVAL.toSeconds() : 0,
+                        VERIFY_INTERVAL.toSeconds(),
+                        TimeUnit.SECONDS);
+    }
+
+    /**
+     * Runs a query that sees all changes that the database has applied.
+     *
+     * @throws EngineException.NotCurrent if the projection is being rebuilt, or cannot be written
+     */
+    public <T> T query(Query<T> query) {
+        return read(advanceTo(appliedSize.getAsLong()), query);
+    }
+
+    /**
+     * Runs a query that needs only the archived cases, which usually requires no projecting.
+     *
+     * @param archiveRecords the number of archive records that the caller's transaction sees
+     */
+    public <T> T queryArchived(long archiveRecords, Query<T> query) {
+        ProjectionFile current = file;
+        return read(
+                current != null && current.archiveRecords() >= archiveRecords
+                        ? current
+                        : advanceTo(ledger.head().size()),
+                query);
+    }
+
+    /** Returns the number of leaves that the database has applied and the projection has not. */
+    public long lag() {
+        ProjectionFile current = file;
+        return Math.max(0, appliedSize.getAsLong() - (current == null ? 0 : current.size()));
+    }
+
+    private <T> T read(ProjectionFile current, Query<T> query) {
+        try {
+            return current.read(query);
+        } catch (SQLException | EngineException.Failed e) {
+            if (isDamage(e) || isDamage(e.getCause())) {
+                discard(current, e);
+            } else if (e instanceof EngineException.Failed failed && current == file) {
+                throw failed;
+            }
+            throw new EngineException.NotCurrent(e);
+        }
+    }
+
+    private ProjectionFile advanceTo(long size) {
+        long target = Math.min(size, ledger.head().size());
+        long deadline = System.nanoTime() + QUERY_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline && !closed) {
+            Optional<ProjectionFile> reached = projectBatch(target).filter(current -> current.size() >= target);
+            if (reached.isPresent()) {
+                return reached.get();
+            }
+        }
+        throw new EngineException.NotCurrent(
+                new IllegalStateException("the case projection is " + lag() + " leaves behind"));
+    }
+
+    /** @return empty if the file was discarded */
+    private Optional<ProjectionFile> projectBatch(long target) {
+        writeLock.lock();
+        try {
+            if (closed) {
+                return Optional.empty();
+            }
+            if (file == null) {
+                path.ifPresent(CaseProjection::createParent);
+                file = new ProjectionFile(ledger, path);
+            }
+            file.advanceTo(Math.min(target, file.size() + BATCH_LEAVES), source);
+            loggedFailure = null;
+            return Optional.of(file);
+        } catch (SQLException | RuntimeException e) {
+            if (isDamage(e)) {
+                discard(file, e);
+                return Optional.empty();
+            }
+            closeFile(); // its buffers and its hash are ahead of its rows
+            if (!Objects.equals(loggedFailure, e.toString())) {
+                loggedFailure = e.toString();
+                LOG.error(
+                        "The case projection cannot be written, so lists and searches are unavailable. Nothing is lost,"
+                                + " and it resumes automatically: {}",
+                        loggedFailure);
+            }
+            throw new EngineException.NotCurrent(e);
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
+    private static boolean isDamage(Throwable failure) {
+        return failure instanceof ProjectionFile.AlteredException
+                || failure instanceof SQLiteException sqlite
+                        && (DAMAGE.contains(SQLiteErrorCode.getErrorCode(sqlite.getErrorCode()))
+                                || sqlite.getMessage().contains("no such table"));
+    }
+
+    private void discard(ProjectionFile damaged, Exception cause) {
+        writeLock.lock();
+        try {
+            if (damaged == file && !closed) {
+                LOG.warn("Rebuilding the case projection from the ledger: {}", cause.getMessage());
+                clear();
+            }
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
+    /** Deletes all rows, so that they are projected again. */
+    public void clear() {
+        writeLock.lock();
+        try {
+            closeFile();
+            if (path.isPresent()) {
+                for (String suffix : List.of("", "-wal", "-shm")) {
+                    Files.deleteIfExists(Path.of(path.get() + suffix));
+                }
+            }
+            verified = true;
+        } catch (IOException e) {
+            throw new EngineException.NotCurrent(e);
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
+    private void follow() {
+        try {
+            advanceTo(appliedSize.getAsLong());
+        } catch (RuntimeException e) {
+            LOG.debug("The case projection has not caught up", e);
+        }
+    }
+
+    private void verify() {
+        ProjectionFile current = null;
+        try {
+            current = advanceTo(0);
+            long[] rows = {0};
+            current.verify(() -> {
+                if (closed) {
+                    throw new CancellationException();
+                }
+                if (++rows[0] % ROWS_PER_PAUSE == 0) {
+                    LockSupport.parkNanos(ROWS_PER_PAUSE * PAUSE_NANOS_PER_ROW);
+                }
+            });
+            verified = true;
+        } catch (SQLException | RuntimeException e) {
+            if (isDamage(e)) {
+                discard(current, e);
+            } else if (!closed) {
+                LOG.warn("The case projection could not be verified: {}", e.toString());
+            }
+        }
+    }
+
+    private void closeFile() {
+        ProjectionFile open = file;
+        file = null;
+        try (open) {
+            LOG.debug("Closing the case projection");
+        } catch (SQLException e) {
+            LOG.warn("The case projection was not closed cleanly: {}", e.getMessage());
+        }
+    }
+
+    private static void createParent(Path target) {
+        try {
+            Files.createDirectories(target.getParent());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isAsClosed(Path target) {
+        try {
+            return Files.readString(closedMarker(target)).equals(describe(target))
+                    && Files.deleteIfExists(closedMarker(target));
+        } catch (IOException unclean) {
+            return false;
+        }
+    }
+
+    private static Path closedMarker(Path target) {
+        return Path.of(target + ".closed");
+    }
+
+    private static String describe(Path target) throws IOException {
+        return Files.size(target) + " " + Files.getLastModifiedTime(target) + " "
+                + Files.exists(Path.of(target + "-wal"));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        executors.forEach(ScheduledExecutorService::shutdown);
+        executors.forEach(ScheduledExecutorService::close);
+        writeLock.lock();
+        try {
+            boolean intact = verified && file != null && file.isUnchanged();
+            closeFile();
+            if (intact && path.isPresent()) {
+                Files.writeString(closedMarker(path.get()), describe(path.get()));
+            }
+        } catch (IOException e) {
+            LOG.info("The case projection will be verified at the next start: {}", e.toString());
+        } finally {
+            writeLock.unlock();
+        }
+    }
+}
