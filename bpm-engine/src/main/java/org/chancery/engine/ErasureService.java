@@ -161,7 +161,9 @@ public interface ErasureService {
         /** The case is running. */
         OPEN_CASE,
         /** The model's {@code retentionDays} have not elapsed since the case ended. */
-        RETENTION
+        RETENTION,
+        /** The case is under a {@link LegalHold}, which no request can override. */
+        LEGAL_HOLD
     }
 
     /** @param until when the hold ends; empty if not yet known */
@@ -226,4 +228,32 @@ public interface ErasureService {
             pending = List.copyOf(pending);
         }
     }
+
+    /**
+     * Prevents every erasure that would affect a case, open or archived, until the hold is released. Its public record
+     * does not name the case.
+     *
+     * @throws EngineException.AlreadyDone if the case is already under a hold
+     */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
+    @Command("erasures.place-hold")
+    void placeLegalHold(Actor actor, @RouteByCase String caseNumber, HoldReason reason);
+
+    /** @throws EngineException.AlreadyDone if the case is not under a hold */
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
+    @Command("erasures.release-hold")
+    void releaseLegalHold(Actor actor, @RouteByCase String caseNumber);
+
+    @Permission(roles = DATA_OFFICER, denial = "erasure.officers-only")
+    Optional<LegalHold> findLegalHold(Actor actor, @RouteByCase String caseNumber);
+
+    /** Why a case must be preserved. */
+    enum HoldReason {
+        LITIGATION,
+        INVESTIGATION,
+        AUDIT
+    }
+
+    /** @param by the person id of the data officer who placed it */
+    record LegalHold(HoldReason reason, String by, Instant at) {}
 }

@@ -150,7 +150,7 @@ class EngineArchitectureTest {
 
     /** Reads the sources, because ArchUnit does not see SQL. Covers the feature modules too. */
     @Test
-    void onlyTheCaseHistoryServiceReadsOperatonHistory() throws IOException {
+    void onlyTheHistoryServicesReadOperatonHistory() throws IOException {
         // A table name on its own is allowed: it selects row images from the ledger, not rows from the database.
         Pattern access = Pattern.compile("getHistoryService|ACT_HI_\\w++(?!\")|(?<!\")ACT_HI_");
         List<Path> roots;
@@ -170,6 +170,6 @@ class EngineArchitectureTest {
                 }
             }
         }
-        assertThat(readers).containsExactly("CaseHistoryService.java");
+        assertThat(readers).containsExactlyInAnyOrder("CaseHistoryService.java", "HistoryQueryExecutor.java");
     }
 }

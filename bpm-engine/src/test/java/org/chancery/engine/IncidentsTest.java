@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ExternalTaskService;
+import org.operaton.bpm.engine.HistoryService;
 
 /** Tests grouping incidents by cause, and the batches that retry them. */
 class IncidentsTest {
@@ -263,8 +264,13 @@ class IncidentsTest {
         assertThat(queryAsText("select NAME_, BYTES_ from ACT_GE_BYTEARRAY"))
                 .contains("IncidentsTest")
                 .doesNotContain("Aygul");
-        assertThat(queryAsText("select JOB_EXCEPTION_MSG_, null from ACT_HI_JOB_LOG"))
-                .contains("not-found")
+        HistoryService history = ((EngineNode) fixture.engine).processEngine().getHistoryService();
+        assertThat(history.createHistoricJobLogQuery().failureLog().list().stream()
+                        .map(log -> log.getJobExceptionMessage()
+                                + history.getHistoricJobLogExceptionStacktrace(log.getId()))
+                        .toList()
+                        .toString())
+                .contains("not-found", "IncidentsTest")
                 .doesNotContain("Aygul");
     }
 

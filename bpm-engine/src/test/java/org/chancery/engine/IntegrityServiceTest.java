@@ -83,8 +83,8 @@ class IntegrityServiceTest {
             tamper(
                     "update CH_CASE set TITLE_ = '假公司'",
                     "update ACT_GE_BYTEARRAY set BYTES_ = '<fox/>' where NAME_ like '%.bpmn'",
-                    "update ACT_HI_ACTINST set ASSIGNEE_ = 'p-forger'",
-                    "update ACT_HI_PROCINST set START_TIME_ = timestamp '2001-01-01 00:00:00'",
+                    "update CH_CASE_GROUP set GROUP_ = 'forgers'",
+                    "update ACT_RE_DEPLOYMENT set DEPLOY_TIME_ = timestamp '2001-01-01 00:00:00'",
                     "delete from ACT_RU_IDENTITYLINK",
                     "delete from ACT_RU_TASK",
                     "delete from CH_LEAF_CASE",
@@ -101,8 +101,8 @@ class IntegrityServiceTest {
                     .extracting(Difference::table)
                     .contains(
                             "ACT_GE_BYTEARRAY",
-                            "ACT_HI_ACTINST",
-                            "ACT_HI_PROCINST",
+                            "CH_CASE_GROUP",
+                            "ACT_RE_DEPLOYMENT",
                             "ACT_RU_TASK",
                             "CH_LEAF_CASE",
                             "CH_REGISTER");

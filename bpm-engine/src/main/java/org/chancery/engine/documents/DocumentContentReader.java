@@ -104,6 +104,7 @@ public record DocumentContentReader(
     }
 
     static List<UUID> findRecordIds(Connection connection, String number, String address) {
+        new CaseRepository(connection).findByNumber(number); // it may be archived
         return Jdbc.query(
                 connection,
                 "select RECORD_ from CH_CONTENT where CASE_NUMBER_ = ? and ADDRESS_ = ? order by PART_",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.ErasureService.AffectedDocument;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -27,6 +28,7 @@ public record DocumentErasurePreview(Connection connection, SubjectKeyStore keys
      * @param erased the ids of the persons to be erased
      */
     public List<AffectedDocument> list(String number, Set<String> erased) {
+        new CaseRepository(connection).findByNumber(number); // it may be archived
         return Stream.concat(
                         list(AffectedDocument.Kind.DOCUMENT, "CH_DOCUMENT", number, erased),
                         list(AffectedDocument.Kind.COMMENT, "CH_COMMENT", number, erased))

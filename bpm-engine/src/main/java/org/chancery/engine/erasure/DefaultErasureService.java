@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
@@ -22,9 +23,11 @@ import org.chancery.engine.disclosure.DataRequest.Channel;
 import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.documents.DocumentErasurePreview;
+import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
 import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.persistence.PartyRepository;
@@ -86,7 +89,7 @@ public final class DefaultErasureService implements ErasureService {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
             requireCanRequest(connection, actor, caseEntity, personId);
             return holds.findHolds(
-                    ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId));
+                    connection, ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId));
         });
     }
 
@@ -153,17 +156,15 @@ public final class DefaultErasureService implements ErasureService {
             LegalBasis legalBasis,
             boolean overrideHolds) {
         List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, person);
-        holds.requireValidBasis(legalBasis, affected);
-        List<Hold> current = holds.findHolds(affected);
+        List<Hold> current = holds.findHolds(connection, affected);
+        holds.requireValidBasis(legalBasis, affected, current);
         if (!actor.hasRole(Role.DATA_OFFICER)
                 || new PartyRepository(connection)
                         .findSubjectId(caseEntity, actor.personId())
                         .isPresent()) {
             return Set.of();
         }
-        if (!overrideHolds) {
-            ErasureHoldPolicy.requireOverridden(current, hold -> false);
-        }
+        ErasureHoldPolicy.requireOverridden(current, hold -> overrideHolds);
         return current.stream().map(Hold::kind).collect(Collectors.toSet());
     }
 
@@ -193,9 +194,9 @@ public final class DefaultErasureService implements ErasureService {
             subjects.require(erasure.person());
             List<CaseEntity> affected =
                     ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, erasure.person());
-            holds.requireValidBasis(erasure.legalBasis(), affected);
-            ErasureHoldPolicy.requireOverridden(
-                    holds.findHolds(affected), ErasureHoldPolicy.overriddenBy(erasure, affected));
+            List<Hold> current = holds.findHolds(connection, affected);
+            holds.requireValidBasis(erasure.legalBasis(), affected, current);
+            ErasureHoldPolicy.requireOverridden(current, ErasureHoldPolicy.overriddenBy(erasure, affected));
             Set<String> resolved = subjects.keysToErase(erasure.person());
             new ErasureRepository(connection)
                     .markDecided(erasureId, State.CONFIRMED, actor.personId(), clock.instant(), resolved);
@@ -205,6 +206,40 @@ public final class DefaultErasureService implements ErasureService {
         return transactions.run(connection -> new ErasureRepository(connection)
                 .findById(erasureId)
                 .orElseThrow(() -> new NotFound("erasure", erasureId)));
+    }
+
+    @Override
+    public void placeLegalHold(Actor actor, String caseNumber, HoldReason reason) {
+        changeLegalHold(actor, caseNumber, "legal-hold-placed", table -> {
+            if (table.find(caseNumber).isPresent()) {
+                throw new AlreadyDone("erasure.hold-placed", Map.of());
+            }
+            table.insert(caseNumber, new LegalHold(reason, actor.personId(), clock.instant()));
+        });
+    }
+
+    @Override
+    public void releaseLegalHold(Actor actor, String caseNumber) {
+        changeLegalHold(actor, caseNumber, "legal-hold-released", table -> {
+            if (!table.delete(caseNumber)) {
+                throw new AlreadyDone("erasure.hold-released", Map.of());
+            }
+        });
+    }
+
+    private void changeLegalHold(Actor actor, String caseNumber, String event, Consumer<LegalHoldRepository> change) {
+        transactions.execute(actor, connection -> {
+            new CaseRepository(connection).lock(caseNumber);
+            requireNotParticipant(connection, actor, requireCase(connection, caseNumber));
+            change.accept(new LegalHoldRepository(connection));
+            CaseEventRecorder.annotate(connection, new BusinessTransition(event, clock.instant()));
+        });
+    }
+
+    @Override
+    public Optional<LegalHold> findLegalHold(Actor actor, String caseNumber) {
+        return transactions.run(connection -> new LegalHoldRepository(connection)
+                .find(requireCase(connection, caseNumber).number()));
     }
 
     private static void requireNotParticipant(Connection connection, Actor actor, CaseEntity caseEntity) {

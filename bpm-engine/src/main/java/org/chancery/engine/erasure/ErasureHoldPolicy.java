@@ -1,5 +1,6 @@
 package org.chancery.engine.erasure;
 
+import java.sql.Connection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,9 +39,12 @@ final class ErasureHoldPolicy {
         return person.equals(caseEntity.applicant()) ? cases.findByApplicant(person) : List.of(caseEntity);
     }
 
-    List<Hold> findHolds(List<CaseEntity> affected) {
+    List<Hold> findHolds(Connection connection, List<CaseEntity> affected) {
         List<Hold> holds = new ArrayList<>();
         for (CaseEntity caseEntity : affected) {
+            if (new LegalHoldRepository(connection).find(caseEntity.number()).isPresent()) {
+                holds.add(new Hold(HoldKind.LEGAL_HOLD, caseEntity.number(), Optional.empty()));
+            }
             if (caseEntity.endedAt().isEmpty()) {
                 holds.add(new Hold(HoldKind.OPEN_CASE, caseEntity.number(), Optional.empty()));
             } else {
@@ -55,12 +59,12 @@ final class ErasureHoldPolicy {
         return holds;
     }
 
-    /** Rejects a legal basis that the state of the cases contradicts. */
-    void requireValidBasis(LegalBasis legalBasis, List<CaseEntity> affected) {
+    /** Rejects a legal basis that the cases or their holds contradict. */
+    void requireValidBasis(LegalBasis legalBasis, List<CaseEntity> affected, List<Hold> holds) {
         if (legalBasis != LegalBasis.RETENTION_ENDED) {
             return;
         }
-        List<Hold> holds = findHolds(affected);
+
         if (!holds.isEmpty()) {
             throw new NotPermitted("erasure.retention-active", Map.of("cases", caseNumbers(holds)));
         }
@@ -83,8 +87,14 @@ final class ErasureHoldPolicy {
         return hold -> erasure.overriddenHolds().contains(hold.kind()) && reviewed.contains(hold.caseNumber());
     }
 
-    /** @throws NotPermitted if any hold is not overridden */
+    /** @throws NotPermitted if any hold is a legal hold, or is not overridden */
     static void requireOverridden(List<Hold> holds, Predicate<Hold> overridden) {
+        List<Hold> legal = holds.stream()
+                .filter(hold -> hold.kind() == HoldKind.LEGAL_HOLD)
+                .toList();
+        if (!legal.isEmpty()) {
+            throw new NotPermitted("erasure.legal-hold", Map.of("cases", caseNumbers(legal)));
+        }
         List<Hold> remaining = holds.stream().filter(overridden.negate()).toList();
         if (!remaining.isEmpty()) {
             throw new NotPermitted("erasure.held", Map.of("cases", caseNumbers(remaining)));

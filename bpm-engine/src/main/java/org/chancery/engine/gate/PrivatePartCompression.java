@@ -20,14 +20,14 @@ import org.chancery.ledger.LedgerException;
  */
 final class PrivatePartCompression {
 
-    /** The format version written by {@link #compress}: dictionary 2, with delta-encoded ids. */
-    static final byte FORMAT = 3;
+    /** The format version written by {@link #compress}: dictionary 3, with delta-encoded ids. */
+    static final byte FORMAT = 4;
 
     /** Encrypted parts are limited to {@link Ledger#MAX_PRIVATE_BYTES}; one that expands beyond this is not ours. */
     private static final long MAX_UNCOMPRESSED_BYTES = 256L * 1024 * 1024;
 
     private static final int LEVEL = 9;
-    private static final byte[] DICTIONARY = load("private-part-2.dict");
+    private static final byte[] DICTIONARY = load("private-part-3.dict");
     private static final ZstdDictCompress COMPRESSION_DICTIONARY = new ZstdDictCompress(DICTIONARY, LEVEL);
     private static final ZstdDictDecompress DECOMPRESSION_DICTIONARY = new ZstdDictDecompress(DICTIONARY);
 

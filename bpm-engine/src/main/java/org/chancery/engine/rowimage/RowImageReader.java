@@ -4,7 +4,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the output of {@link RowImageWriter}. Malformed input causes an {@link IllegalArgumentException}. */
 public final class RowImageReader {
@@ -14,6 +16,7 @@ public final class RowImageReader {
 
     private final ByteBuffer in;
     private final List<String> seen = new ArrayList<>();
+    private final Map<String, String> lastByColumn = new HashMap<>();
     private final UuidDeltaCodec ids;
     private final long baseMicros;
 
@@ -58,7 +61,7 @@ public final class RowImageReader {
         RowImage.Change change = RowImage.Change.values()[(int) (tag % 3)];
         Object[] key = new Object[table.key().size()];
         for (int i = 0; i < key.length; i++) {
-            key[i] = readValue(table.kind(table.key().get(i)));
+            key[i] = readValue(table.columns().get(table.key().get(i)));
         }
         if (change == RowImage.Change.DELETE) {
             return RowImage.delete(table, key);
@@ -68,7 +71,7 @@ public final class RowImageReader {
         for (int i = 0; i < columns.length; i++) {
             columns[i] = in.get() & 0xFF;
             int inKey = table.key().indexOf(columns[i]);
-            values[i] = inKey >= 0 ? key[inKey] : readValue(table.kind(columns[i]));
+            values[i] = inKey >= 0 ? key[inKey] : readValue(table.columns().get(columns[i]));
         }
         return new RowImage(table, change, key, columns, values);
     }
@@ -81,9 +84,9 @@ public final class RowImageReader {
         return count;
     }
 
-    private Object readValue(ColumnKind kind) {
-        return switch (kind) {
-            case TEXT -> readString();
+    private Object readValue(TableDefinition.Column column) {
+        return switch (column.kind()) {
+            case TEXT -> readText(column.name());
             case INTEGER -> readNullableLong(0);
             case TIMESTAMP -> readNullableLong(baseMicros);
             case BOOLEAN -> {
@@ -98,11 +101,24 @@ public final class RowImageReader {
         };
     }
 
+    private String readText(String column) {
+        if (in.get(in.position()) == RowImageWriter.AS_BEFORE && lastByColumn.containsKey(column)) {
+            in.get();
+            return lastByColumn.get(column);
+        }
+        String text = readString();
+        if (text != null) {
+            lastByColumn.put(column, text);
+        }
+        return text;
+    }
+
     private Object readNullableLong(long base) {
-        if (in.get() == 0) {
+        byte tag = in.get();
+        if (tag == 0) {
             return null;
         }
-        return base + readSigned();
+        return base + readSigned() * (tag == RowImageWriter.WHOLE_MILLIS ? RowImageWriter.MICROS_PER_MILLI : 1);
     }
 
     /** Reads a zigzag-encoded signed number. */
@@ -133,6 +149,9 @@ public final class RowImageReader {
             String prefix = tag == RowImageWriter.ID ? "" : readString(depth + 1);
             seen.set(index, prefix + ids.read(this));
             return seen.get(index);
+        }
+        if (tag < RowImageWriter.TEXTS) {
+            throw new IllegalArgumentException("invalid tag of a string: " + tag);
         }
         if (tag % 2 == 0) {
             return seen.get(toSize((tag - RowImageWriter.TEXTS - 1) / 2));

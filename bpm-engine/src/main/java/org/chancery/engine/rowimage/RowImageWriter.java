@@ -18,14 +18,26 @@ public final class RowImageWriter {
     static final int ID = 1;
     /** Tag for a prefix followed by an id, as in activity instance and definition ids. */
     static final int ENDING_IN_ID = 2;
+    /**
+     * Tag for the value that a column of the same name last had. Unlike a back reference it does not depend on the rest
+     * of the record, so the compression dictionary can match whole rows.
+     */
+    static final int AS_BEFORE = 3;
+
     /** From this tag on, odd tags give the length of a new string and even tags refer to an earlier one. */
-    static final int TEXTS = 3;
+    static final int TEXTS = 5;
+
+    /** Marks a time whose delta is in milliseconds. */
+    static final int WHOLE_MILLIS = 2;
+
+    static final int MICROS_PER_MILLI = 1_000;
 
     /** Maximum number of consecutive trailing ids to compress. The rest of the string is written literally. */
     private static final int MAX_IDS = 100;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
     private final Map<String, Integer> seen = new HashMap<>();
+    private final Map<String, String> lastByColumn = new HashMap<>();
     private final UuidDeltaCodec ids;
     private final long baseMicros;
 
@@ -65,7 +77,7 @@ public final class RowImageWriter {
         TableDefinition table = image.table();
         writeVarint(table.id().number() * 3L + image.change().ordinal());
         for (int i = 0; i < image.key().length; i++) {
-            writeValue(table.kind(table.key().get(i)), image.key()[i]);
+            writeValue(table.columns().get(table.key().get(i)), image.key()[i]);
         }
         if (image.change() == RowImage.Change.DELETE) {
             return;
@@ -77,16 +89,16 @@ public final class RowImageWriter {
         for (int i : encoded) {
             out.write(image.columns()[i]);
             if (!table.key().contains(image.columns()[i])) {
-                writeValue(table.kind(image.columns()[i]), image.values()[i]);
+                writeValue(table.columns().get(image.columns()[i]), image.values()[i]);
             }
         }
     }
 
-    private void writeValue(ColumnKind kind, Object value) {
-        switch (kind) {
-            case TEXT -> writeString((String) value);
+    private void writeValue(TableDefinition.Column column, Object value) {
+        switch (column.kind()) {
+            case TEXT -> writeText(column.name(), (String) value);
             case INTEGER -> writeNullableLong((Long) value, 0);
-            case TIMESTAMP -> writeNullableLong((Long) value, baseMicros);
+            case TIMESTAMP -> writeTime((Long) value);
             case BOOLEAN -> out.write(value == null ? 0 : (Boolean) value ? 2 : 1);
             case DOUBLE -> {
                 out.write(value == null ? 0 : 1);
@@ -101,6 +113,23 @@ public final class RowImageWriter {
                     out.writeBytes(bytes);
                 }
             }
+        }
+    }
+
+    private void writeText(String column, String value) {
+        if (value != null && value.equals(lastByColumn.put(column, value))) {
+            writeVarint(AS_BEFORE);
+        } else {
+            writeString(value);
+        }
+    }
+
+    private void writeTime(Long micros) {
+        if (micros != null && (micros - baseMicros) % MICROS_PER_MILLI == 0) {
+            out.write(WHOLE_MILLIS);
+            writeSigned((micros - baseMicros) / MICROS_PER_MILLI);
+        } else {
+            writeNullableLong(micros, baseMicros);
         }
     }
 

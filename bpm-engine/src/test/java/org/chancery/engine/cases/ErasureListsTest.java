@@ -2,8 +2,6 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +11,7 @@ import org.chancery.engine.ErasureService.Erasure;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.TransactionRunner;
 import org.junit.jupiter.api.Test;
 
 /** Tests that erasure lists are capped for screens but complete for the executor. */
@@ -40,24 +39,23 @@ class ErasureListsTest {
     }
 
     @Test
-    void onlyScreenListsAreLimitedAndPendingRequestsComeFirst() throws SQLException {
+    void onlyScreenListsAreLimitedAndPendingRequestsComeFirst() {
         try (CaseServicesFixture fixture = new CaseServicesFixture(
-                        LicenceBundles.bundle().resources(),
-                        LicenceBundles.bundle().handlers(),
-                        LicenceBundles.checks());
-                Connection connection = fixture.connection()) {
-            ErasureRepository erasures = new ErasureRepository(connection);
-            erasures.insert(erasure("oldest", State.REQUESTED, 0));
-            for (int i = 1; i <= MORE_THAN_LISTED; i++) {
-                erasures.insert(erasure("e-" + i, State.CONFIRMED, i));
-            }
-            assertThat(erasures.findUnfinished()).hasSize(MORE_THAN_LISTED);
-            assertThat(erasures.findConfirmed("p-many")).hasSize(MORE_THAN_LISTED);
-            assertThat(erasures.findNotDeclined("C-1", "p-many")).hasSize(MORE_THAN_LISTED + 1);
-            for (List<Erasure> listed : List.of(erasures.findAll(), erasures.findConcerning("p-officer"))) {
-                assertThat(listed).hasSizeLessThan(MORE_THAN_LISTED);
-                assertThat(listed).extracting(Erasure::id).startsWith("oldest", "e-" + MORE_THAN_LISTED);
-            }
+                LicenceBundles.bundle().resources(), LicenceBundles.bundle().handlers(), LicenceBundles.checks())) {
+            new TransactionRunner(fixture.configuration).execute(CaseServicesFixture.OFFICER, connection -> {
+                ErasureRepository erasures = new ErasureRepository(connection);
+                erasures.insert(erasure("oldest", State.REQUESTED, 0));
+                for (int i = 1; i <= MORE_THAN_LISTED; i++) {
+                    erasures.insert(erasure("e-" + i, State.CONFIRMED, i));
+                }
+                assertThat(erasures.findUnfinished()).hasSize(MORE_THAN_LISTED);
+                assertThat(erasures.findConfirmed("p-many")).hasSize(MORE_THAN_LISTED);
+                assertThat(erasures.findNotDeclined("C-1", "p-many")).hasSize(MORE_THAN_LISTED + 1);
+                for (List<Erasure> listed : List.of(erasures.findAll(), erasures.findConcerning("p-officer"))) {
+                    assertThat(listed).hasSizeLessThan(MORE_THAN_LISTED);
+                    assertThat(listed).extracting(Erasure::id).startsWith("oldest", "e-" + MORE_THAN_LISTED);
+                }
+            });
         }
     }
 }

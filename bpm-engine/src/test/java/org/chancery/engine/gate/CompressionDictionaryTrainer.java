@@ -11,7 +11,7 @@ import org.chancery.ledger.Ledger;
 
 /**
  * Trains the compression dictionary for private parts on records of typical processes. Run it manually on the ledgers
- * of the service scenarios and of {@code ./chancery bench records}, and commit the result.
+ * of the service scenarios, the licence tests and {@code ./chancery bench records}, and commit the result.
  */
 public final class CompressionDictionaryTrainer {
 

@@ -48,7 +48,7 @@ class GateCommitTest extends SingleNodeFixture {
 
     private long instances() {
         try {
-            return count("ACT_HI_PROCINST");
+            return count("ACT_RU_EXECUTION where ID_ = PROC_INST_ID_");
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -152,7 +152,7 @@ class PostgresReplayIT {
         });
         try (Connection connection = DriverManager.getConnection(server.url("second"), PostgresServer.USER, "");
                 Statement statement = connection.createStatement()) {
-            statement.execute("alter table ACT_HI_TASKINST alter column START_TIME_ type varchar(64) using 'never'");
+            statement.execute("alter table ACT_RE_DEPLOYMENT alter column DEPLOY_TIME_ type varchar(64) using 'never'");
             statement.execute("update ACT_GE_PROPERTY set VALUE_ = 'forged' where NAME_ = 'schema.version'");
         }
         assertThat(run.auditOffline(second))
@@ -160,7 +160,7 @@ class PostgresReplayIT {
                         OfflineAuditResult.Compared.class,
                         audit -> assertThat(audit.report().differences())
                                 .extracting(difference -> difference.table() + " " + difference.column())
-                                .containsExactlyInAnyOrder("ACT_GE_PROPERTY VALUE_", "ACT_HI_TASKINST *"));
+                                .containsExactlyInAnyOrder("ACT_GE_PROPERTY VALUE_", "ACT_RE_DEPLOYMENT *"));
         server.createDatabase("third");
         EngineConfig.Database third = new EngineConfig.Database.Postgres(server.url("third"), PostgresServer.USER, "");
         assertThat(run.auditOffline(third)).isInstanceOf(OfflineAuditResult.Missing.class);

@@ -103,7 +103,7 @@ class RecoveryCoordinatorTest extends SingleNodeFixture {
     void rejectedJobKeepsItsRetriesAndItsLockIsReleasedAtTheNextOpening() throws Exception {
         startProcess();
         Job job = node.engine.getManagementService().createJobQuery().list().get(0);
-        long logs = count("ACT_HI_JOB_LOG");
+        long logs = node.engine.getHistoryService().createHistoricJobLogQuery().count();
         ledger.fail(Fault.NO_QUORUM, 1);
         assertThatThrownBy(() -> node.engine.getManagementService().executeJob(job.getId()))
                 .isInstanceOf(RuntimeException.class);
@@ -114,7 +114,8 @@ class RecoveryCoordinatorTest extends SingleNodeFixture {
                 .jobId(job.getId())
                 .singleResult();
         assertThat(after.getRetries()).isEqualTo(job.getRetries());
-        assertThat(count("ACT_HI_JOB_LOG")).isEqualTo(logs);
+        assertThat(node.engine.getHistoryService().createHistoricJobLogQuery().count())
+                .isEqualTo(logs);
         lock(job.getId());
         node.gate.close();
         awaitOpen();

@@ -80,7 +80,10 @@ class ConsoleMessagesTest {
                         keys("availability.", EngineAvailability.values()),
                         keys("erasure.ground.", ErasureService.LegalBasis.values()),
                         keys("erasure.state.", ErasureService.State.values()),
-                        keys("erasure.despite.", ErasureService.HoldKind.values()),
+                        keys("erasure.despite.", new Enum<?>[] {
+                            ErasureService.HoldKind.OPEN_CASE, ErasureService.HoldKind.RETENTION
+                        }), // a legal hold has no override
+                        keys("legal-hold.reason.", ErasureService.HoldReason.values()),
                         keys("erasure.hold.", ErasureService.HoldKind.values()),
                         keys("peer.", LedgerStatus.Role.values()),
                         keys("nodes.state.", ClusterNodeService.State.values()))

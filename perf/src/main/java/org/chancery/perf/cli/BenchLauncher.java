@@ -13,6 +13,7 @@ import org.chancery.perf.MachineInfo;
 import org.chancery.perf.alerts.AlertsBench;
 import org.chancery.perf.city.CityBench;
 import org.chancery.perf.city.IngestBench;
+import org.chancery.perf.cluster.AgeBench;
 import org.chancery.perf.cluster.PeerBench;
 import org.chancery.perf.cluster.RestartBench;
 import org.chancery.perf.cluster.ShardsBench;
@@ -71,6 +72,16 @@ public final class BenchLauncher {
                 .registerConverter(int.class, BenchLauncher::parsePositive)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .execute(arguments));
+    }
+
+    @Command
+    int age(
+            @Parameters(defaultValue = "200000") int closed,
+            @Parameters(defaultValue = "10000") int open,
+            @Parameters(arity = "0..1") Optional<Path> directory)
+            throws Exception {
+        return reportTargets(
+                new AgeBench(directory.isPresent() ? directory.get() : keptDirectory("age"), closed, open).run());
     }
 
     @Command

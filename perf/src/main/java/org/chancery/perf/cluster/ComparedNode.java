@@ -72,7 +72,8 @@ public final class ComparedNode {
                                     parseInt(request[2]),
                                     parseInt(request[3]),
                                     Double.parseDouble(request[4]));
-                        case "open" -> open(BenchModel.valueOf(request[1]), parseInt(request[2]), parseInt(request[3]));
+                        case "start" ->
+                            open(BenchModel.valueOf(request[1]), parseInt(request[2]), parseInt(request[3]));
                         case "compiled" ->
                             Long.toString(
                                     ManagementFactory.getCompilationMXBean().getTotalCompilationTime());

@@ -1,2 +1,2 @@
-/** {@code ./chancery bench gate}: the cost of committing every transaction through a quorum. */
+/** Benchmarks on business registration: record size, witnesses, conformance and backtests. */
 package org.chancery.perf.gate;

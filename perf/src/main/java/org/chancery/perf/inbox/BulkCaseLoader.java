@@ -22,7 +22,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
  * Writes cases in bulk through the commit gate, hundreds per record. Their rows are in the ledger, but they have no
- * transitions, legal clocks, notifications, or activity and variable history. Open cases can be claimed and completed;
+ * transitions, legal clocks, notifications, or history. Open cases can be claimed and completed;
  * closed ones are business registrations.
  */
 final class BulkCaseLoader {

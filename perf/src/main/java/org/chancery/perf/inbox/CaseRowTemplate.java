@@ -30,9 +30,7 @@ final class CaseRowTemplate {
             Map.entry("ACT_RU_TASK", "PROC_INST_ID_ = ?"),
             Map.entry("ACT_RU_IDENTITYLINK", "TASK_ID_ in (select ID_ from ACT_RU_TASK where PROC_INST_ID_ = ?)"),
             Map.entry("ACT_RU_VARIABLE", "PROC_INST_ID_ = ?"),
-            Map.entry("ACT_HI_PROCINST", "PROC_INST_ID_ = ?"),
-            Map.entry("ACT_HI_TASKINST", "ROOT_PROC_INST_ID_ = ?"),
-            Map.entry("ACT_HI_IDENTITYLINK", "TYPE_ = 'candidate' and ROOT_PROC_INST_ID_ = ?"));
+            Map.entry("CH_CASE_GROUP", "ROOT_ID_ = ?"));
 
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 

@@ -16,6 +16,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ErasureService.DataSubject;
 import org.chancery.engine.ErasureService.Hold;
+import org.chancery.engine.ErasureService.HoldKind;
 import org.chancery.engine.ErasureService.LegalBasis;
 
 /** Lists a case's data subjects and offers to request the erasure of each, after showing any holds. */
@@ -44,7 +45,7 @@ class DataSubjectsPanel extends Section {
         for (DataSubject person : persons) {
             rows.addRow(formatter.describePerson(person, getLocale()), stateCell(person), actionCell(person));
         }
-        add(rows, request);
+        add(rows, request, new LegalHoldPanel(engine.erasures(), errors, formatter, caseNumber, request::removeAll));
     }
 
     private Paragraph stateCell(DataSubject person) {
@@ -74,11 +75,13 @@ class DataSubjectsPanel extends Section {
                 holds.forEach(hold -> holdList.add(new ListItem(formatter.hold(hold, getLocale()))));
                 form.add(new Paragraph(getTranslation("erasures.held")), holdList);
             }
-            form.add(new ErasureRequestBar(
-                    List.of(LegalBasis.values()),
-                    getTranslation(holds.isEmpty() ? "erasures.request.send" : "erasures.request.despite"),
-                    errors,
-                    reason -> engine.erasures().request(actor, caseNumber, person.id(), reason, !holds.isEmpty())));
+            if (holds.stream().noneMatch(hold -> hold.kind() == HoldKind.LEGAL_HOLD)) {
+                form.add(new ErasureRequestBar(
+                        List.of(LegalBasis.values()),
+                        getTranslation(holds.isEmpty() ? "erasures.request.send" : "erasures.request.despite"),
+                        errors,
+                        reason -> engine.erasures().request(actor, caseNumber, person.id(), reason, !holds.isEmpty())));
+            }
             request.add(form);
         });
     }

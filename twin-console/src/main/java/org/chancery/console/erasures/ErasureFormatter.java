@@ -18,6 +18,7 @@ import org.chancery.engine.ErasureService.AffectedDocument;
 import org.chancery.engine.ErasureService.DataSubject;
 import org.chancery.engine.ErasureService.Erasure;
 import org.chancery.engine.ErasureService.Hold;
+import org.chancery.engine.ErasureService.LegalHold;
 import org.chancery.engine.ErasureService.Progress;
 import org.chancery.engine.ErasureService.State;
 import org.chancery.engine.NotificationService;
@@ -91,7 +92,15 @@ public final class ErasureFormatter {
         return hold.until()
                 .map(until ->
                         message(locale, "erasure.hold.RETENTION", hold.caseNumber(), time.longDate(until, locale)))
-                .orElseGet(() -> message(locale, "erasure.hold.OPEN_CASE", hold.caseNumber()));
+                .orElseGet(() -> message(locale, "erasure.hold." + hold.kind(), hold.caseNumber()));
+    }
+
+    String legalHold(LegalHold hold, Locale locale) {
+        return message(
+                locale,
+                "legal-hold.active",
+                time.longDate(hold.at(), locale),
+                message(locale, "legal-hold.reason." + hold.reason()));
     }
 
     String document(AffectedDocument document, Locale locale) {

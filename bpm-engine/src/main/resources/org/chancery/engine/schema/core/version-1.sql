@@ -57,6 +57,14 @@ create table CH_ERASURE (
 create index CH_ERASURE_CASE on CH_ERASURE (CASE_NUMBER_);
 create index CH_ERASURE_PERSON on CH_ERASURE (PERSON_ID_);
 
+create table CH_LEGAL_HOLD (
+    CASE_NUMBER_ varchar(64) not null,
+    REASON_ varchar(32) not null,
+    BY_ varchar(64) not null,
+    AT_ bigint not null,
+    primary key (CASE_NUMBER_)
+);
+
 -- The subject keys that each erasure destroys.
 create table CH_ERASURE_KEY (
     ERASURE_ID_ varchar(64) not null,

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.Engine;
+import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.rowimage.RowImage;
@@ -92,7 +93,7 @@ public record VaultOperatorFixture(Engine node) {
     }
 
     public Optional<PrivatePart> decrypt(Leaf leaf) {
-        return ReflectionTestUtils.invokeMethod(node, "decryptPrivatePart", leaf);
+        return ((CommitGate) ReflectionTestUtils.getField(node, "gate")).readPrivatePart(leaf);
     }
 
     private List<Leaf> leaves() {
