@@ -38,16 +38,23 @@ import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.gate.CommitFailpoints.Step;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseTable;
 import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.register.RegisterRepository;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.operaton.bpm.engine.HistoryService;
 import org.operaton.bpm.engine.history.HistoricProcessInstance;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /** A closed case leaves the database (I10), and everything that users do with it still works. */
 @EachDatabase
@@ -162,6 +169,25 @@ class CaseArchiveTest {
     }
 
     @Test
+    void transactionThatChangesSomethingElseLeavesTheCaseArchived() throws Exception {
+        String number = archivedCase("a");
+
+        new TransactionRunner(
+                        (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration())
+                .run(connection -> new RegisterRepository(connection)
+                        .putIfAbsent(
+                                "titles",
+                                "first",
+                                new CaseRepository(connection)
+                                        .findByNumber(number)
+                                        .orElseThrow()
+                                        .title()));
+
+        assertThat(count("CH_CASE")).isZero();
+        assertIntact();
+    }
+
+    @Test
     void erasureReachesAllArchivedCasesOfAnApplicantUnlessOneIsUnderALegalHold() throws Exception {
         String first = archivedCase("a");
         String second = archivedCase("b");
@@ -182,6 +208,7 @@ class CaseArchiveTest {
         engine.runBackgroundTasks();
 
         assertThat(count("CH_CASE")).isZero();
+        assertThat(engine.audit(AUDITOR).erasedFields()).isEqualTo(4);
         assertThat(erasures.list(FOUNDER)).hasSize(2).allSatisfy(erasure -> {
             assertThat(erasures.certificate(FOUNDER, erasure.id()).text()).isNotEmpty();
             assertThat(engine.cases().view(FOUNDER, erasure.caseNumber()).fields())
@@ -193,11 +220,18 @@ class CaseArchiveTest {
         assertIntact();
     }
 
-    @Test
-    void editedRowIsReportedInsteadOfArchived() throws Exception {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "update CH_CASE set STATUS_ = 'GRANTED'",
+                "delete from CH_CASE_GROUP where GROUP_ = 'tax'",
+                "update CH_ARCHIVE set MARKERS_FROM_ = 1000000",
+                "delete from CH_ARCHIVE"
+            })
+    void editedRowIsReportedInsteadOfArchived(String edit) throws Exception {
         close(LicenceNodeFixture.submit(engine, "a"));
         try (Connection connection = DatabaseFixture.connect(node.databaseConfig())) {
-            Jdbc.update(connection, "update CH_CASE set STATUS_ = 'GRANTED'");
+            Jdbc.update(connection, edit);
         }
 
         engine.runBackgroundTasks();
@@ -268,6 +302,13 @@ class CaseArchiveTest {
         assertThat(count("CH_LEAF")).isBetween(2_000L, 2_200L);
         assertThat(engine.cases().summary(FOUNDER, number).status()).isEqualTo(CaseService.Status.COMPLETED);
         assertIntact();
+
+        try (Connection connection = DatabaseFixture.connect(node.databaseConfig())) {
+            Jdbc.update(connection, "delete from CH_LEAF where LEAF_ = 0");
+            assertThat(AppliedLeafSet.load(connection).contains(0))
+                    .as("a partly loaded database")
+                    .isFalse();
+        }
     }
 
     @Test

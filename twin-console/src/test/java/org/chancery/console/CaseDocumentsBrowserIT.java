@@ -202,6 +202,7 @@ class CaseDocumentsBrowserIT {
         Page officer = console.openAs("officer", "en", ColorScheme.LIGHT, 1280, 800);
         officer.navigate("erasures?case=" + number);
         Locator persons = officer.locator(".erasure-persons tr");
+        checkLegalHold(officer, persons.locator(".action").first());
         Locator affected = officer.locator(".papers-at-stake");
         for (var subject : List.of(Map.entry("agent", "Comment"), Map.entry("legal representative", "Document"))) {
             persons.filter(new Locator.FilterOptions().setHasText("Name of the " + subject.getKey()))
@@ -215,6 +216,20 @@ class CaseDocumentsBrowserIT {
         BrowserRetry.until(
                 officer, () -> officer.locator(".erasure-persons .primary").press("Enter"), toConfirm);
         assertThat(toConfirm).containsText("Document in " + number);
+    }
+
+    private void checkLegalHold(Page officer, Locator requestErasure) {
+        Locator hold = officer.locator(".legal-hold");
+        hold.locator("select").selectOption("INVESTIGATION");
+        hold.locator(".action").press("Enter");
+        assertThat(hold).containsText("Reason: Investigation.");
+        assertThat(hold.locator(".action")).isFocused();
+        requestErasure.press("Enter");
+        assertThat(officer.locator(".erasure-persons")).containsText("is under a legal hold, so");
+        assertThat(officer.locator(".erasure-persons .primary")).hasCount(0);
+        screens.check(officer, "legal-hold", "en");
+        hold.locator(".action").press("Enter");
+        assertThat(hold.locator(".action")).hasText("Place a legal hold");
     }
 
     private static void attach(Page page, String name, byte[] content) {

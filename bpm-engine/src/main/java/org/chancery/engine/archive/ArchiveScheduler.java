@@ -1,16 +1,14 @@
 package org.chancery.engine.archive;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.recovery.DefaultIntegrityService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,17 +23,16 @@ public final class ArchiveScheduler implements AutoCloseable {
     private final HistoryQueryExecutor history;
     private final ScheduledExecutorService executor = DaemonThreads.scheduler("case-archiver");
 
-    /** @param matchesLedger see {@link CaseArchiver} */
     public ArchiveScheduler(
             EngineConfig config,
             ProcessEngineConfigurationImpl engine,
             CommitGate gate,
             HistoryQueryExecutor history,
-            Predicate<List<RowImage>> matchesLedger) {
+            DefaultIntegrityService integrity) {
         this.gate = gate;
         this.history = history;
         archiver = config.archiveDelay()
-                .map(delay -> new CaseArchiver(new TransactionRunner(engine), config.clock(), delay, matchesLedger));
+                .map(delay -> new CaseArchiver(new TransactionRunner(engine), config.clock(), delay, integrity));
         long interval = config.timers().leaderTasks().toMillis();
         executor.scheduleWithFixedDelay(this::runOnce, interval, interval, TimeUnit.MILLISECONDS);
     }

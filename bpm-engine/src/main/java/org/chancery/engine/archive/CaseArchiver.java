@@ -11,13 +11,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.GateTransaction;
 import org.chancery.engine.persistence.CaseTable;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.recovery.DefaultIntegrityService;
 import org.chancery.engine.rowimage.CanonicalRowCodec;
+import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Ledger;
@@ -41,29 +43,37 @@ public final class CaseArchiver implements Runnable {
 
     private static final long MARKERS_PER_RECORD = 2_000;
 
+    /** The condition that no background task needs the case {@code c}. */
+    private static final String NOTHING_PENDING = CaseTable.all().stream()
+            .filter(table -> table.pending().isPresent())
+            .map(table -> " and not exists (select 1 from %s where %s = c.%s and %s)"
+                    .formatted(
+                            table.name(),
+                            table.column(),
+                            table.byRoot() ? "ROOT_ID_" : "NUMBER_",
+                            table.pending().get()))
+            .collect(Collectors.joining());
+
     private record EndedCase(String number, String root, long endedAt) {}
 
     private final TransactionRunner transactions;
     private final InstantSource clock;
     private final Duration delay;
-    private final Predicate<List<RowImage>> matchesLedger;
+    private final DefaultIntegrityService integrity;
 
     /** The last case that this run has looked at. */
     private EndedCase position;
 
     /**
      * @param delay the time for which an ended case stays in the database
-     * @param matchesLedger tests that rows are as the ledger has them, so that an edited row is never archived
+     * @param integrity compares rows with the ledger, so that an edited case is never archived
      */
     public CaseArchiver(
-            TransactionRunner transactions,
-            InstantSource clock,
-            Duration delay,
-            Predicate<List<RowImage>> matchesLedger) {
+            TransactionRunner transactions, InstantSource clock, Duration delay, DefaultIntegrityService integrity) {
         this.transactions = transactions;
         this.clock = clock;
         this.delay = delay;
-        this.matchesLedger = matchesLedger;
+        this.integrity = integrity;
     }
 
     /** Archives the cases that are due now, except those in use. */
@@ -73,7 +83,7 @@ public final class CaseArchiver implements Runnable {
         position = new EndedCase("", "", 0);
         boolean more = true;
         while (more) {
-            matchesLedger.test(List.of()); // lets it catch up before any row is locked
+            integrity.matchesLedger(List.of()); // lets it catch up before any row is locked
             more = transactions.run(connection -> {
                 try {
                     return writeRecord(connection, due);
@@ -87,11 +97,14 @@ public final class CaseArchiver implements Runnable {
     /** @return whether there may be more to do */
     private boolean writeRecord(Connection connection, Instant due) throws SQLException {
         GateTransaction transaction = GateTransaction.of(connection).orElseThrow();
+        List<RowImage> counters = read(connection, transaction.gate().schema().require("CH_ARCHIVE"), "ID_ = 0");
+        if (counters.isEmpty() || !integrity.matchesLedger(counters)) {
+            return false; // the integrity scan reports it
+        }
         List<EndedCase> candidates = findCandidates(connection, due);
         int count = archive(connection, transaction, candidates);
 
-        long from = Jdbc.first(connection, "select MARKERS_FROM_ from CH_ARCHIVE", row -> row.getLong(1))
-                .orElse(1L);
+        long from = (Long) counters.getFirst().value("MARKERS_FROM_");
         long until = Math.clamp(
                 transaction.gate().appliedLeaves().watermark() - RETAINED_MARKERS, from, from + MARKERS_PER_RECORD);
         boolean markersDue = until == from + MARKERS_PER_RECORD;
@@ -104,21 +117,18 @@ public final class CaseArchiver implements Runnable {
                 "LEAF_ >= ? and LEAF_ < ? and KIND_ <> 'deployment'",
                 from,
                 until);
-        if (matchesLedger.test(markers)) {
+        if (integrity.matchesLedger(markers)) {
             transaction.deleteMarkers(markers);
         } else if (count == 0) {
             return !candidates.isEmpty();
         } else {
             until = from;
         }
-        // H2 and PostgreSQL lock the row, so the archive records are numbered in ledger order.
-        if (Jdbc.update(
-                        connection,
-                        "update CH_ARCHIVE set RECORDS_ = RECORDS_ + 1, MARKERS_FROM_ = ? where ID_ = 0",
-                        until)
-                == 0) {
-            Jdbc.update(connection, "insert into CH_ARCHIVE (ID_, RECORDS_, MARKERS_FROM_) values (0, 1, ?)", until);
-        }
+        Jdbc.update(
+                connection,
+                "update CH_ARCHIVE set RECORDS_ = ?, MARKERS_FROM_ = ? where ID_ = 0",
+                (Long) counters.getFirst().value("RECORDS_") + 1,
+                until);
         transaction.annotate(new BusinessTransition("cases-archived", clock.instant()).with("count", count));
         return true;
     }
@@ -126,8 +136,8 @@ public final class CaseArchiver implements Runnable {
     private List<EndedCase> findCandidates(Connection connection, Instant due) {
         return Jdbc.query(
                 connection,
-                "select NUMBER_, ROOT_ID_, ENDED_AT_ from CH_CASE where ENDED_AT_ >= ? and ENDED_AT_ <= ?"
-                        + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit ?",
+                "select NUMBER_, ROOT_ID_, ENDED_AT_ from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ <= ?"
+                        + NOTHING_PENDING + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit ?",
                 row -> new EndedCase(row.getString(1), row.getString(2), row.getLong(3)),
                 position.endedAt(),
                 due,
@@ -146,17 +156,13 @@ public final class CaseArchiver implements Runnable {
         Object[] roots = {candidates.stream().map(EndedCase::root).toArray(String[]::new)};
         Set<String> locked = new HashSet<>(Jdbc.strings(
                 connection, "select NUMBER_ from CH_CASE where NUMBER_ = any(?) for update skip locked", numbers));
-        Set<String> pending = new HashSet<>();
+        locked.retainAll(Jdbc.strings(
+                connection, "select NUMBER_ from CH_CASE c where NUMBER_ = any(?)" + NOTHING_PENDING, numbers));
         Map<Object, List<RowImage>> byOwner = new HashMap<>();
         for (CaseTable table : CaseTable.all()) {
             String owned = table.column() + " = any(?)";
             Object[] owners = table.byRoot() ? roots : numbers;
-            table.pending()
-                    .ifPresent(condition -> pending.addAll(Jdbc.strings(
-                            connection,
-                            "select " + table.column() + " from " + table.name() + " where " + owned + " and "
-                                    + condition,
-                            owners)));
+
             for (RowImage row : read(connection, transaction.gate().schema().require(table.name()), owned, owners)) {
                 byOwner.computeIfAbsent(row.value(table.column()), first -> new ArrayList<>())
                         .add(row);
@@ -172,15 +178,25 @@ public final class CaseArchiver implements Runnable {
                     .mapToLong(row -> CanonicalRowCodec.encode(row.table(), row.values()).length)
                     .sum();
             if (locked.contains(position.number())
-                    && !pending.contains(position.number())
                     && bytes <= MAX_CASE_BYTES
-                    && matchesLedger.test(rows)) {
+                    && integrity.matchesLedger(rows)
+                    && isComplete(transaction.gate().schema(), position, rows)) {
                 transaction.archive(position.root(), rows);
                 recordBytes += bytes;
                 count++;
             }
         }
         return count;
+    }
+
+    /** Checks that no row was deleted from the tables whose key starts with the case. */
+    private boolean isComplete(GatedSchema schema, EndedCase ended, List<RowImage> rows) {
+        return CaseTable.all().stream().allMatch(owned -> {
+            TableDefinition table = schema.require(owned.name());
+            return table.key().getFirst() != table.indexOf(owned.column())
+                    || integrity.countInLedger(table, owned.byRoot() ? ended.root() : ended.number())
+                            == rows.stream().filter(row -> row.table() == table).count();
+        });
     }
 
     static List<RowImage> read(Connection connection, TableDefinition table, String condition, Object... values) {

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.h2.H2ConnectionPool;
@@ -44,6 +46,10 @@ public final class HistoryQueryExecutor implements CommandExecutor, AutoCloseabl
 
     /** The key of the history that belongs to no process instance. */
     private static final String NO_ROOT = "";
+
+    private static final String ROOT_OF_ID = Stream.of("ACT_HI_PROCINST", "ACT_HI_TASKINST", "ACT_HI_ACTINST")
+            .map(table -> "select coalesce(ROOT_PROC_INST_ID_, '') from " + table + " where ID_ = ?")
+            .collect(Collectors.joining(" union "));
 
     private final TransactionRunner transactions;
     private final CommitGate gate;
@@ -147,9 +153,14 @@ public final class HistoryQueryExecutor implements CommandExecutor, AutoCloseabl
             definitions = 0;
             cache = new HistoryCache(directory);
         }
-        List<Optional<String>> named = scope.ids().stream().map(this::findRoot).toList();
+        List<Optional<String>> named =
+                scope.entryIds().stream().map(cache::findRoot).toList();
         Collection<String> roots;
-        if (!named.isEmpty() && named.stream().allMatch(Optional::isPresent)) {
+        if (!scope.ids().isEmpty()) {
+            roots = scope.ids().stream()
+                    .flatMap(id -> projected(ROOT_OF_ID, id, id, id).stream())
+                    .toList();
+        } else if (!named.isEmpty() && named.stream().allMatch(Optional::isPresent)) {
             roots = named.stream().map(Optional::orElseThrow).toList();
         } else if (!scope.caseNumbers().isEmpty()) {
             roots = scope.caseNumbers().stream()
@@ -173,17 +184,6 @@ public final class HistoryQueryExecutor implements CommandExecutor, AutoCloseabl
         Set<String> all = new HashSet<>(roots);
         all.add(NO_ROOT);
         return all;
-    }
-
-    private Optional<String> findRoot(String id) {
-        return projected(
-                        "select coalesce(ROOT_PROC_INST_ID_, '') from ACT_HI_PROCINST where ID_ = ?"
-                                + " union all select coalesce(ROOT_PROC_INST_ID_, '') from ACT_HI_TASKINST where ID_ = ?",
-                        id,
-                        id)
-                .stream()
-                .findFirst()
-                .or(() -> cache.findRoot(id));
     }
 
     private void removeChanged() {

@@ -12,12 +12,14 @@ import org.apache.ibatis.reflection.SystemMetaObject;
 /**
  * The filters of an Operaton history query that limit which cases can match it.
  *
- * @param ids ids of process instances, tasks or other history entries, of which a result must have one
+ * @param ids ids of process instances, tasks or activity instances, of which a result must have one
+ * @param entryIds ids of variables or log entries, of which a result must have one
  * @param caseNumbers business keys, of which a result must have one
  * @param since a time at or after which a result must have changed
  * @param running whether a result must belong to a running process
  */
-record HistoryQueryScope(List<String> ids, List<String> caseNumbers, Optional<Instant> since, boolean running) {
+record HistoryQueryScope(
+        List<String> ids, List<String> entryIds, List<String> caseNumbers, Optional<Instant> since, boolean running) {
 
     private static final List<String> IDS = List.of(
             "processInstanceId",
@@ -27,13 +29,9 @@ record HistoryQueryScope(List<String> ids, List<String> caseNumbers, Optional<In
             "subProcessInstanceId",
             "taskId",
             "taskIds",
-            "activityInstanceId",
-            "variableId",
-            "variableInstanceId",
-            "detailId",
-            "id",
-            "historicJobLogId",
-            "historicExternalTaskLogId");
+            "activityInstanceId");
+    private static final List<String> ENTRY_IDS = List.of(
+            "variableId", "variableInstanceId", "detailId", "id", "historicJobLogId", "historicExternalTaskLogId");
     private static final List<String> CASE_NUMBERS =
             List.of("businessKey", "businessKeyIn", "processInstanceBusinessKey", "processInstanceBusinessKeys");
     private static final List<String> SINCE = List.of(
@@ -53,6 +51,7 @@ record HistoryQueryScope(List<String> ids, List<String> caseNumbers, Optional<In
         MetaObject fields = SystemMetaObject.forObject(command);
         return new HistoryQueryScope(
                 firstFilter(fields, IDS),
+                firstFilter(fields, ENTRY_IDS),
                 firstFilter(fields, CASE_NUMBERS),
                 values(fields, SINCE).map(date -> ((Date) date).toInstant()).max(Instant::compareTo),
                 values(fields, RUNNING).anyMatch(Boolean.TRUE::equals));

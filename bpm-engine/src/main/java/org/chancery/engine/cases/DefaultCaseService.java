@@ -251,7 +251,7 @@ public final class DefaultCaseService implements CaseService {
         Optional<CaseRef> caseRef = transactions.run(connection -> {
             CaseLeafRepository leaves = new CaseLeafRepository(connection);
             return leaves.findSingleCase(leaf)
-                    .flatMap(new CaseRepository(connection)::findByNumber)
+                    .flatMap(new CaseRepository(connection)::findSummary)
                     .flatMap(caseEntity -> leaves.pseudonym(caseEntity.rootId())
                             .map(pseudonym -> new CaseRef(pseudonym, leaves.findByCase(caseEntity.number()))));
         });

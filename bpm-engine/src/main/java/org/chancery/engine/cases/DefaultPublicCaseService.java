@@ -79,7 +79,7 @@ public record DefaultPublicCaseService(TransactionRunner transactions, Deploymen
                 .getBytes(StandardCharsets.UTF_8);
         CaseEntity found = transactions
                 .run(connection -> new CaseRepository(connection)
-                        .findByNumber(caseNumber)
+                        .findSummary(caseNumber)
                         .filter(candidate -> code(connection, candidate)
                                 .filter(right -> MessageDigest.isEqual(right.getBytes(StandardCharsets.UTF_8), given))
                                 .isPresent()))

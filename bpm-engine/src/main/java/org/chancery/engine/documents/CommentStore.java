@@ -159,14 +159,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
 
     /** Returns the actor's latest read or unread mentions. */
     List<Mention> findMentions(Connection connection, Actor actor, boolean unread) {
-        List<String> numbers = CaseArchive.of(connection)
-                .query(projection -> Jdbc.strings(
-                        projection,
-                        "select CASE_NUMBER_ from CH_MENTION where PERSON_ID_ = ? and UNREAD_ = ? order by AT_ desc limit ?",
-                        actor.personId(),
-                        unread ? 1 : 0,
-                        DocumentService.MAX_MENTIONS));
-        return new TreeSet<>(numbers)
+        return new TreeSet<>(findMentionedCases(connection, actor, unread))
                 .stream() // sorted, because ended cases are locked
                         .flatMap(number -> new CaseRepository(connection).findByNumber(number).stream())
                         .filter(file -> DocumentContext.isStaff(connection, actor, file))
@@ -185,6 +178,23 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                                 .reversed())
                         .limit(DocumentService.MAX_MENTIONS)
                         .toList();
+    }
+
+    /** Returns the case number of each of the actor's latest read or unread mentions, without reading any case. */
+    List<String> findMentionedCases(Connection connection, Actor actor, boolean unread) {
+        return CaseArchive.of(connection)
+                .query(projection -> Jdbc.strings(
+                                projection,
+                                "select CASE_NUMBER_ from CH_MENTION where PERSON_ID_ = ? and UNREAD_ = ? order by AT_ desc limit ?",
+                                actor.personId(),
+                                unread ? 1 : 0,
+                                DocumentService.MAX_MENTIONS)
+                        .stream()
+                        .filter(number -> new CaseRepository(projection)
+                                .findByNumber(number)
+                                .filter(file -> DocumentContext.isStaff(projection, actor, file))
+                                .isPresent())
+                        .toList());
     }
 
     void markMentionsRead(Actor actor, String number) {

@@ -135,7 +135,7 @@ public final class DefaultDocumentService implements DocumentService {
     @Override
     public int unreadMentions(Actor actor) {
         return transactions
-                .run(connection -> comments.findMentions(connection, actor, true))
+                .run(connection -> comments.findMentionedCases(connection, actor, true))
                 .size();
     }
 

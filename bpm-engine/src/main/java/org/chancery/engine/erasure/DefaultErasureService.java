@@ -210,7 +210,7 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public void placeLegalHold(Actor actor, String caseNumber, HoldReason reason) {
-        changeLegalHold(actor, caseNumber, "legal-hold-placed", table -> {
+        changeLegalHold(actor, caseNumber, new BusinessTransition("legal-hold-placed", clock.instant()), table -> {
             if (table.find(caseNumber).isPresent()) {
                 throw new AlreadyDone("erasure.hold-placed", Map.of());
             }
@@ -220,19 +220,20 @@ public final class DefaultErasureService implements ErasureService {
 
     @Override
     public void releaseLegalHold(Actor actor, String caseNumber) {
-        changeLegalHold(actor, caseNumber, "legal-hold-released", table -> {
+        changeLegalHold(actor, caseNumber, new BusinessTransition("legal-hold-released", clock.instant()), table -> {
             if (!table.delete(caseNumber)) {
                 throw new AlreadyDone("erasure.hold-released", Map.of());
             }
         });
     }
 
-    private void changeLegalHold(Actor actor, String caseNumber, String event, Consumer<LegalHoldRepository> change) {
+    private void changeLegalHold(
+            Actor actor, String caseNumber, BusinessTransition event, Consumer<LegalHoldRepository> change) {
         transactions.execute(actor, connection -> {
             new CaseRepository(connection).lock(caseNumber);
             requireNotParticipant(connection, actor, requireCase(connection, caseNumber));
             change.accept(new LegalHoldRepository(connection));
-            CaseEventRecorder.annotate(connection, new BusinessTransition(event, clock.instant()));
+            CaseEventRecorder.annotate(connection, event);
         });
     }
 

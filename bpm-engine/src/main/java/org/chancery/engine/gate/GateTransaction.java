@@ -5,11 +5,14 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.RowImageApplier;
 
@@ -24,7 +27,7 @@ public final class GateTransaction {
 
     private final List<RowImage> images = new ArrayList<>();
     private final List<BusinessTransition> transitions = new ArrayList<>();
-    private final List<RowImage> restored = new ArrayList<>();
+    private final List<RestoredCase> restored = new ArrayList<>();
     private final Map<String, List<RowImage>> archived = new LinkedHashMap<>();
     private final Map<String, List<RowImage>> history = new LinkedHashMap<>();
     private final Map<Object, Object> results = new HashMap<>();
@@ -41,6 +44,8 @@ public final class GateTransaction {
      * @param calledProcess for {@code out}, the process instance that it reads; otherwise {@code null}
      */
     record Mapping(String kind, String calledProcess) {}
+
+    private record RestoredCase(String root, String number, List<RowImage> rows) {}
 
     /** @param database the ungated connection */
     GateTransaction(Connection database, CommitGate gate) {
@@ -86,12 +91,12 @@ public final class GateTransaction {
     }
 
     /**
-     * Inserts the rows of an archived case, also on a standby. If the transaction changes anything, they are recorded
-     * and committed with it. Otherwise they are rolled back, and no other transaction ever sees them.
+     * Inserts the rows of an archived case, also on a standby. If the transaction changes the case, they are
+     * recorded and committed with it. Otherwise no other transaction ever sees them.
      *
      * @return false, with nothing inserted, if one of the rows exists
      */
-    public boolean restore(List<RowImage> rows) throws SQLException {
+    public boolean restore(String root, String number, List<RowImage> rows) throws SQLException {
         Savepoint before = database.setSavepoint();
         try {
             apply(rows);
@@ -102,23 +107,20 @@ public final class GateTransaction {
             database.rollback(before);
             return false;
         }
-        restored.addAll(rows);
+        restored.add(new RestoredCase(root, number, rows));
         return true;
     }
 
     /** Deletes the rows of a case, which the caller has locked, and stores them in the record. */
     public void archive(String root, List<RowImage> rows) throws SQLException {
-        apply(rows.stream().map(row -> RowImage.delete(row.table(), row.key())).toList());
+        apply(deletions(rows));
         archived.put(root, rows);
     }
 
     /** Deletes leaf markers, which SQL statements may not change. */
     public void deleteMarkers(List<RowImage> markers) throws SQLException {
-        List<RowImage> deletions = markers.stream()
-                .map(row -> RowImage.delete(row.table(), row.key()))
-                .toList();
-        apply(deletions);
-        images.addAll(deletions);
+        apply(deletions(markers));
+        images.addAll(deletions(markers));
     }
 
     private void apply(List<RowImage> changes) throws SQLException {
@@ -139,7 +141,39 @@ public final class GateTransaction {
     }
 
     List<RowImage> restored() {
-        return restored;
+        return restored.stream().flatMap(one -> one.rows().stream()).toList();
+    }
+
+    /** Deletes the restored cases that this transaction has only read. */
+    void releaseUnchangedCases() throws SQLException {
+        for (RestoredCase one : List.copyOf(restored)) {
+            if (!isChanged(one)) {
+                release(one.root());
+            }
+        }
+    }
+
+    /** Undoes {@link #restore}. */
+    public void release(String root) throws SQLException {
+        RestoredCase found = restored.stream()
+                .filter(one -> one.root().equals(root))
+                .findFirst()
+                .orElseThrow();
+        apply(deletions(found.rows()));
+        restored.remove(found);
+    }
+
+    private boolean isChanged(RestoredCase one) {
+        Set<Object> ids = new HashSet<>(List.of(one.root(), one.number()));
+        one.rows().forEach(row -> ids.add(row.key()[0]));
+        return transitions.stream().anyMatch(transition -> transition.root().equals(Optional.of(one.root())))
+                || images.stream()
+                        .anyMatch(image -> ids.contains(image.key()[0])
+                                || Stream.of(image.values()).anyMatch(ids::contains));
+    }
+
+    private static List<RowImage> deletions(List<RowImage> rows) {
+        return rows.stream().map(row -> RowImage.delete(row.table(), row.key())).toList();
     }
 
     Map<String, List<RowImage>> archived() {

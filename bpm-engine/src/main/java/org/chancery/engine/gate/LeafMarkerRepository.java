@@ -29,9 +29,14 @@ public final class LeafMarkerRepository {
 
     private LeafMarkerRepository() {}
 
-    /** Returns the leaf below which all leaves are applied, and archiving has deleted their markers. */
+    /**
+     * Returns the leaf below which all leaves are applied, and archiving has deleted their markers. It is 0 unless the
+     * first marker and a retained one exist, because a partly loaded database lacks them.
+     */
     public static long findFirstRetained(Connection connection) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement("select MARKERS_FROM_ from CH_ARCHIVE");
+        try (PreparedStatement query = connection.prepareStatement(
+                        "select MARKERS_FROM_ from CH_ARCHIVE"
+                                + " where exists (select 1 from CH_LEAF where LEAF_ = 0) and MARKERS_FROM_ <= (select max(LEAF_) from CH_LEAF)");
                 ResultSet row = query.executeQuery()) {
             return row.next() ? row.getLong(1) : 0;
         }

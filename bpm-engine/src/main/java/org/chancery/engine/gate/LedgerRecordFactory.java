@@ -74,6 +74,7 @@ public final class LedgerRecordFactory {
 
     /** Creates the record of an engine transaction. May add a row to the transaction: the salt of a new case. */
     PreparedRecord create(GateTransaction transaction, Connection connection, long term) throws SQLException {
+        transaction.releaseUnchangedCases();
         InactiveColumnFilter.strip(transaction, connection);
         Map<String, CasePseudonymRegistry.CaseIdentity> cases = new LinkedHashMap<>();
         for (BusinessTransition transition : transaction.transitions()) {

@@ -167,7 +167,7 @@ public final class EngineNode implements Engine {
                     recovery,
                     service(RestorationService.class),
                     components.leaderTasks()::trigger);
-            archiving = new ArchiveScheduler(config, settings, gate, history, integrity::matchesLedger);
+            archiving = new ArchiveScheduler(config, settings, gate, history, integrity);
         } catch (RuntimeException e) {
             shard.replicas().remove(shard.name());
             recovery.transferLeadership();

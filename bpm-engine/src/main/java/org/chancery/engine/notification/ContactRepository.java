@@ -7,6 +7,7 @@ import org.chancery.engine.NotificationService;
 import org.chancery.engine.NotificationService.Contact;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
@@ -103,6 +104,7 @@ record ContactRepository(Connection connection) {
     }
 
     private String fieldName(String caseNumber, String person, String channel) {
+        new CaseRepository(connection).findByNumber(caseNumber); // it may be archived
         Optional<String> party = new PartyRepository(connection).findName(caseNumber, person);
         return party.map(name -> name + ".").orElse("") + channel + NotificationService.ADDRESS_FIELD;
     }

@@ -59,9 +59,9 @@ public final class CaseArchive {
 
     /** Like {@link #query}, but faster: it may miss changes to cases that are in the database. */
     <T> List<T> queryArchived(Query<List<T>> query) {
-        return Jdbc.first(connection, "select RECORDS_ from CH_ARCHIVE", row -> row.getLong(1))
-                .map(records -> transaction.gate().projection().queryArchived(records, query))
-                .orElse(List.of());
+        long records = Jdbc.first(connection, "select RECORDS_ from CH_ARCHIVE", row -> row.getLong(1))
+                .orElseThrow(() -> new EngineException.Failed("the row of CH_ARCHIVE was deleted; restore it", null));
+        return records == 0 ? List.of() : transaction.gate().projection().queryArchived(records, query);
     }
 
     /**
@@ -81,15 +81,17 @@ public final class CaseArchive {
      * Inserts the rows of an archived case; see {@link GateTransaction#restore}.
      *
      * @param column {@code NUMBER_} or {@code ROOT_ID_}
-     * @return false if there is no such case; true also if another transaction has restored it
+     * @return false if there is no such case; true also if another transaction got there first
      */
     boolean restore(String column, String value) {
         Optional<Location> location = locate(column, value);
         try {
             if (location.isPresent()
-                    && transaction.restore(readRows(location.get()))
-                    && !locate(column, value).equals(location)) {
-                throw new EngineException.NotCurrent(null); // it was changed and archived again
+                    && transaction.restore(location.get().root(), location.get().number(), readRows(location.get()))) {
+                query(projection -> true); // rebuilds the projection if it was edited
+                if (!locate(column, value).equals(location)) {
+                    transaction.release(location.get().root()); // the case was changed and archived again
+                }
             }
         } catch (SQLException e) {
             throw Jdbc.translate(e);
@@ -97,13 +99,17 @@ public final class CaseArchive {
         return location.isPresent();
     }
 
-    private record Location(String root, long leaf) {}
+    private record Location(String root, String number, long leaf) {}
 
     private Optional<Location> locate(String column, String value) {
-        String sql = "select a.ROOT_ID_, a.LEAF_ from CH_CASE c join ARCHIVED_CASE a on a.ROOT_ID_ = c.ROOT_ID_"
-                + " where c." + column + " = ?";
-        return queryArchived(projection ->
-                        Jdbc.query(projection, sql, row -> new Location(row.getString(1), row.getLong(2)), value))
+        String sql =
+                "select a.ROOT_ID_, c.NUMBER_, a.LEAF_ from CH_CASE c join ARCHIVED_CASE a on a.ROOT_ID_ = c.ROOT_ID_"
+                        + " where c." + column + " = ?";
+        return queryArchived(projection -> Jdbc.query(
+                        projection,
+                        sql,
+                        row -> new Location(row.getString(1), row.getString(2), row.getLong(3)),
+                        value))
                 .stream()
                 .findFirst();
     }

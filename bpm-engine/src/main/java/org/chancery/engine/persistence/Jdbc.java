@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.CommitRejectedException;
@@ -23,6 +24,9 @@ import org.chancery.engine.gate.GateTransaction;
  * optionals.
  */
 public final class Jdbc {
+
+    /** The SQL states of a deadlock and a lock timeout, on H2 and on PostgreSQL. A retry may succeed. */
+    private static final Set<String> LOCK_CONFLICTS = Set.of("40001", "HYT00", "40P01", "55P03");
 
     /** Reads one row. */
     @FunctionalInterface
@@ -90,6 +94,9 @@ public final class Jdbc {
 
     /** Translates an SQL exception, preserving the commit gate's reason if the gate rejected the statement. */
     public static EngineException translate(SQLException e) {
+        if (LOCK_CONFLICTS.contains(String.valueOf(e.getSQLState()))) {
+            return new EngineException.NotCurrent(e);
+        }
         return CommitRejectedException.findReason(e)
                 .or(() -> DatabaseOutageClassifier.classify(e))
                 .orElseGet(() -> new EngineException.Failed(String.valueOf(e.getMessage()), e));

@@ -2,15 +2,18 @@ package org.chancery.engine.projection;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +25,7 @@ import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
@@ -38,6 +42,9 @@ import org.sqlite.SQLiteException;
 public final class CaseProjection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseProjection.class);
+
+    /** Takes the place of a record id when the marker of a clean close is encrypted. */
+    private static final UUID MARKER_ID = new UUID(0, 0);
 
     private static final int BATCH_LEAVES = 500;
     private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(2);
@@ -137,7 +144,7 @@ public final class CaseProjection implements AutoCloseable {
 
     private <T> T read(ProjectionFile current, Query<T> query) {
         try {
-            return current.read(query);
+            return path.isPresent() ? current.read(query) : readInMemory(current, query);
         } catch (SQLException | EngineException.Failed e) {
             if (isDamage(e) || isDamage(e.getCause())) {
                 discard(current, e);
@@ -145,6 +152,16 @@ public final class CaseProjection implements AutoCloseable {
                 throw failed;
             }
             throw new EngineException.NotCurrent(e);
+        }
+    }
+
+    /** A database in memory has only the writer's connection. */
+    private <T> T readInMemory(ProjectionFile current, Query<T> query) throws SQLException {
+        writeLock.lock();
+        try {
+            return current.read(query);
+        } finally {
+            writeLock.unlock();
         }
     }
 
@@ -280,11 +297,11 @@ public final class CaseProjection implements AutoCloseable {
         }
     }
 
-    private static boolean isAsClosed(Path target) {
+    private boolean isAsClosed(Path target) {
         try {
-            return Files.readString(closedMarker(target)).equals(describe(target))
-                    && Files.deleteIfExists(closedMarker(target));
-        } catch (IOException unclean) {
+            byte[] described = ledger.cipher().decrypt(MARKER_ID, Files.readAllBytes(closedMarker(target)));
+            return Arrays.equals(described, describe(target)) && Files.deleteIfExists(closedMarker(target));
+        } catch (IOException | RuntimeException unclean) {
             return false;
         }
     }
@@ -293,9 +310,12 @@ public final class CaseProjection implements AutoCloseable {
         return Path.of(target + ".closed");
     }
 
-    private static String describe(Path target) throws IOException {
-        return Files.size(target) + " " + Files.getLastModifiedTime(target) + " "
-                + Files.exists(Path.of(target + "-wal"));
+    /** Uses the time of the last status change where there is one, because a program cannot set it. */
+    private static byte[] describe(Path target) throws IOException {
+        boolean unix = target.getFileSystem().supportedFileAttributeViews().contains("unix");
+        Object changed = Files.getAttribute(target, unix ? "unix:ctime" : "lastModifiedTime");
+        return (Files.size(target) + " " + changed + " " + Files.exists(Path.of(target + "-wal")))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
@@ -308,9 +328,9 @@ public final class CaseProjection implements AutoCloseable {
             boolean intact = verified && file != null && file.isUnchanged();
             closeFile();
             if (intact && path.isPresent()) {
-                Files.writeString(closedMarker(path.get()), describe(path.get()));
+                Files.write(closedMarker(path.get()), ledger.cipher().encrypt(MARKER_ID, describe(path.get())));
             }
-        } catch (IOException e) {
+        } catch (IOException | LedgerException e) {
             LOG.info("The case projection will be verified at the next start: {}", e.toString());
         } finally {
             writeLock.unlock();

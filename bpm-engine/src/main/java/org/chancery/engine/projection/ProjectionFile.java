@@ -263,11 +263,10 @@ final class ProjectionFile implements AutoCloseable {
         }
     }
 
+    /** For a database in memory, the caller must exclude all other calls. */
     <T> T read(Query<T> query) throws SQLException {
         if (path.isEmpty()) {
-            synchronized (this) { // a database in memory has only one connection
-                return query.run(writer);
-            }
+            return query.run(writer);
         }
         Connection reader = idleReaders.poll();
         if (reader == null) {

@@ -1,10 +1,13 @@
 package org.chancery.engine.recovery;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +19,7 @@ import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.TableDefinition;
+import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -162,7 +166,8 @@ public final class DatabaseAuditor {
                     schema.tables().size(),
                     rows,
                     comparison.differences(),
-                    countErasedFields(rebuilt.connection()));
+                    countErasedFields(rebuilt.connection())
+                            + countArchivedErasedFields(rebuilt, Math.min(expected.upperBound(), size)));
         }
     }
 
@@ -192,5 +197,32 @@ public final class DatabaseAuditor {
             }
         }
         return count;
+    }
+
+    /** Counts the fields in each archived case's latest archive record. */
+    private long countArchivedErasedFields(RebuiltDatabase rebuilt, long size) throws SQLException {
+        Map<String, Long> byRoot = new HashMap<>();
+        for (long index = 0; index < size; index++) {
+            Leaf leaf = ledger.leaf(index);
+            if (new String(leaf.publicPart(), StandardCharsets.UTF_8).contains("\"cases-archived\"")
+                    && leaf.privatePart().length > 0) {
+                LeafImageDecoder.decryptChanges(ledger, rebuilt.schema(), leaf)
+                        .archived()
+                        .forEach((root, rows) -> {
+                            long count = rows.stream()
+                                    .filter(row -> row.table().name().equals("CH_FIELD")
+                                            && keys.isErased((String) row.value("PERSON_ID_")))
+                                    .count();
+                            byRoot.compute(root, (same, earlier) -> count == 0 ? null : count);
+                        });
+            }
+        }
+        try (PreparedStatement query = rebuilt.connection().prepareStatement("select ROOT_ID_ from CH_CASE");
+                ResultSet live = query.executeQuery()) {
+            while (live.next()) {
+                byRoot.remove(live.getString(1));
+            }
+        }
+        return byRoot.values().stream().mapToLong(Long::longValue).sum();
     }
 }

@@ -18,6 +18,7 @@ import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.cluster.StateHashExchange;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Ledger;
 
 /** Exposes the integrity scan. Access to differences and row restoration is authorised here for all entry points. */
@@ -101,6 +102,11 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
     public boolean matchesLedger(List<RowImage> rows) {
         scanner.advanceState();
         return scanner.requireState().contains(rows);
+    }
+
+    /** Counts the rows that the ledger has with this first key column. Call {@link #matchesLedger} first. */
+    public long countInLedger(TableDefinition table, Object firstKey) {
+        return scanner.requireState().countByFirstKey(table, firstKey);
     }
 
     @Override

@@ -343,6 +343,19 @@ final class LedgerStateStore implements AutoCloseable {
                         CanonicalRowCodec.encode(row.table(), row.values())));
     }
 
+    /** Counts the rows whose key starts with this value. */
+    synchronized long countByFirstKey(TableDefinition table, Object firstKey) {
+        byte[] prefix = CanonicalRowCodec.encodeKey(table, new Object[] {firstKey});
+        long count = 0;
+        for (var keys = tables.get(table.name()).map.keyIterator(prefix); keys.hasNext(); count++) {
+            int mismatch = Arrays.mismatch(prefix, keys.next());
+            if (mismatch >= 0 && mismatch < prefix.length) {
+                break;
+            }
+        }
+        return count;
+    }
+
     synchronized long count(TableDefinition table) {
         return tables.get(table.name()).map.sizeAsLong();
     }

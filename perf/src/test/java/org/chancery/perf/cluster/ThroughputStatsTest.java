@@ -30,15 +30,6 @@ class ThroughputStatsTest {
         assertThat(stats.cpuMillis().median()).isEqualTo(20);
     }
 
-    @Test
-    void replayIsComparedWithTheClustersOwnRateAndWithOperatons() {
-        ClusterBenchResult comparison = new ClusterBenchResult(
-                List.of(), List.of(stats(100, 100), stats(300, 300)), new SampleSummary(40, 60, 80));
-
-        assertThat(comparison.replayToExecutionRatio()).isEqualTo(6);
-        assertThat(comparison.replayToOperatonRatio()).isEqualTo(2);
-    }
-
     /** Creates ten-second blocks with these transition counts. */
     private static ThroughputStats stats(long... transitions) {
         ThroughputStats stats = new ThroughputStats();

@@ -382,13 +382,14 @@ create table CH_CASE_GROUP (
     primary key (ROOT_ID_, GROUP_, TASK_ID_)
 );
 
--- One row, from the first archive record on: the number of those records, and the oldest leaf marker that is kept.
+-- One row: the number of archive records, and the oldest leaf marker that is kept.
 create table CH_ARCHIVE (
     ID_ integer not null,
     RECORDS_ bigint not null,
     MARKERS_FROM_ bigint not null,
     primary key (ID_)
 );
+insert into CH_ARCHIVE (ID_, RECORDS_, MARKERS_FROM_) values (0, 0, 1);
 
 -- Operaton's indexes for features that are disabled or unused here: tenants, CMMN, history clean-up, task owners.
 drop index ACT_IDX_EXEC_TENANT_ID;

@@ -2,6 +2,7 @@ package org.chancery.features.ratings;
 
 import java.sql.Connection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
@@ -26,11 +27,14 @@ record RecusalPolicy(Connection connection) {
             return false;
         }
         Connection database = CaseArchive.of(connection).database();
-        List<CaseHistoryService.Participant> links = new RatingRepository(database)
+        Optional<CaseEntity> rated = new RatingRepository(database)
                 .findByFollowUp(caseEntity.number())
-                .flatMap(rated -> new CaseRepository(database).findSummary(rated.caseNumber()))
-                .map(rated -> CaseHistoryService.findParticipants(database, rated.rootId()))
-                .orElse(List.of());
+                .flatMap(rating -> new CaseRepository(database).findSummary(rating.caseNumber()));
+        if (rated.isEmpty()) {
+            return true; // every follow-up has a rating, so it was removed
+        }
+        List<CaseHistoryService.Participant> links =
+                CaseHistoryService.findParticipants(database, rated.get().rootId());
         CaseRepository cases = new CaseRepository(connection);
         return links.stream()
                 .anyMatch(link -> link.group() == null
