@@ -7,6 +7,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
@@ -63,6 +64,14 @@ class DataSubjectsPanel extends Section {
         errors.reportIn(request, () -> {
             Actor actor = CurrentUser.actor();
             List<Hold> holds = engine.erasures().holds(actor, caseNumber, person.id());
+            Optional<Hold> legal = holds.stream()
+                    .filter(hold -> hold.kind() == HoldKind.LEGAL_HOLD)
+                    .findFirst();
+            if (legal.isPresent()) {
+                request.add(MessageBanner.note(
+                        getTranslation("legal-hold.title"), formatter.hold(legal.get(), getLocale())));
+                return;
+            }
             MessageBanner banner = MessageBanner.note(
                     getTranslation("erasures.request.title"),
                     getTranslation(person.applicant() ? "erasures.request.applicant" : "erasures.request.text"));
@@ -75,13 +84,11 @@ class DataSubjectsPanel extends Section {
                 holds.forEach(hold -> holdList.add(new ListItem(formatter.hold(hold, getLocale()))));
                 form.add(new Paragraph(getTranslation("erasures.held")), holdList);
             }
-            if (holds.stream().noneMatch(hold -> hold.kind() == HoldKind.LEGAL_HOLD)) {
-                form.add(new ErasureRequestBar(
-                        List.of(LegalBasis.values()),
-                        getTranslation(holds.isEmpty() ? "erasures.request.send" : "erasures.request.despite"),
-                        errors,
-                        reason -> engine.erasures().request(actor, caseNumber, person.id(), reason, !holds.isEmpty())));
-            }
+            form.add(new ErasureRequestBar(
+                    List.of(LegalBasis.values()),
+                    getTranslation(holds.isEmpty() ? "erasures.request.send" : "erasures.request.despite"),
+                    errors,
+                    reason -> engine.erasures().request(actor, caseNumber, person.id(), reason, !holds.isEmpty())));
             request.add(form);
         });
     }

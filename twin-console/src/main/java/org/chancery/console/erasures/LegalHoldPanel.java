@@ -1,7 +1,7 @@
 package org.chancery.console.erasures;
 
 import com.vaadin.flow.component.html.Div;
-import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeLabel;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
@@ -41,7 +41,7 @@ class LegalHoldPanel extends Div {
         this.onChange = onChange;
         addClassName("legal-hold");
         state.getElement().setAttribute("role", "status");
-        add(new H3(getTranslation("legal-hold.title")), state, errorArea, controls);
+        add(new H2(getTranslation("legal-hold.title")), state, errorArea, controls);
         show();
     }
 
