@@ -8,11 +8,13 @@ import com.vaadin.flow.component.page.Push;
 import com.vaadin.flow.server.AppShellSettings;
 import com.vaadin.flow.theme.lumo.Lumo;
 import java.util.List;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.http.HttpLimitConfiguration;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Import;
@@ -22,7 +24,8 @@ import org.springframework.context.annotation.Import;
  * {@link ConsoleConfiguration}.
  */
 @SpringBootApplication(scanBasePackages = {"org.chancery.console", "org.chancery.features"})
-@ConfigurationPropertiesScan("org.chancery")
+@ConfigurationPropertiesScan({"org.chancery.console", "org.chancery.features"})
+@EnableConfigurationProperties({ChanceryProperties.class, DocumentProperties.class})
 @Import({
     NodeConfiguration.class,
     HttpLimitConfiguration.class,
@@ -103,11 +106,12 @@ public class Application implements AppShellConfigurator {
         public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
             ChanceryProperties properties =
                     Binder.get(event.getEnvironment()).bindOrCreate("chancery", ChanceryProperties.class);
+            boolean logOnly = LogOnlyConfiguration.appliesTo(properties);
+            if (!logOnly) {
+                EngineNode.preload(properties.database().kind() == ChanceryProperties.Database.Kind.POSTGRES);
+            }
             event.getSpringApplication()
-                    .addPrimarySources(List.of(
-                            LogOnlyConfiguration.appliesTo(properties)
-                                    ? LogOnlyConfiguration.class
-                                    : Application.class));
+                    .addPrimarySources(List.of(logOnly ? LogOnlyConfiguration.class : Application.class));
         }
     }
 }

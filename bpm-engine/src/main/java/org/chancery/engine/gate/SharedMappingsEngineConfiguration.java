@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ibatis.datasource.unpooled.UnpooledDataSource;
 import org.apache.ibatis.session.Configuration;
 import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSessionFactory;
 import org.apache.ibatis.transaction.Transaction;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.expression.DmnModel;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
@@ -42,6 +44,21 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
         bpmnParseFactory = SharedSchemaBpmnParse::new;
         CaseValueSerializer.install(this);
         skipOutputMappingOnCanceledActivities = true; // their results do not exist
+    }
+
+    /**
+     * Parses the mappings on another thread, so that they are ready when the first engine is built.
+     *
+     * @param databaseType {@code h2} or {@code postgres}
+     */
+    public static void preload(String databaseType) {
+        DaemonThreads.named("sql-mappings").start(() -> {
+            SharedMappingsEngineConfiguration unused = new SharedMappingsEngineConfiguration();
+            unused.setDatabaseType(databaseType);
+            unused.setDataSource(new UnpooledDataSource());
+            unused.initTransactionFactory();
+            unused.initSqlSessionFactory();
+        });
     }
 
     @Override

@@ -107,10 +107,15 @@ public final class DefaultModelService implements ModelService {
 
     /** Deploys as the current actor, or as the node itself if there is none. */
     public List<Version> deploy(String name, Map<String, byte[]> resources) {
-        String deployed = transactions.run(connection -> insert(name, resources));
+        String deployed = deployFiles(name, resources);
         return repository.createProcessDefinitionQuery().deploymentId(deployed).list().stream()
                 .map(this::toVersion)
                 .toList();
+    }
+
+    /** Like {@link #deploy(String, Map)}, but faster, because it returns only the deployment id. */
+    public String deployFiles(String name, Map<String, byte[]> resources) {
+        return transactions.run(connection -> insert(name, resources));
     }
 
     /** @return the deployment id; that of an existing deployment if nothing has changed */

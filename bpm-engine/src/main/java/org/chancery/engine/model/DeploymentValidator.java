@@ -158,7 +158,14 @@ final class DeploymentValidator {
 
     private List<Finding> checkCrossProcessSeparation() {
         CrossProcessSeparationCheck separation = new CrossProcessSeparationCheck(resources);
-        latestFiles.forEach((key, file) -> separation.addDeployed(key, file.getName(), file.getBytes()));
+        String incoming = resources.values().stream()
+                .map(content -> new String(content, StandardCharsets.UTF_8))
+                .collect(Collectors.joining());
+        latestFiles.forEach((key, file) -> {
+            if (incoming.contains(key) || namesCheckedProcess(file)) { // parsing all would take quadratic time
+                separation.addDeployed(key, file.getName(), file.getBytes());
+            }
+        });
         return separation.findings().toList();
     }
 

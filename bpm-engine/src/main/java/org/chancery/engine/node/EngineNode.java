@@ -47,6 +47,7 @@ import org.chancery.engine.gate.DatabaseOutageClassifier;
 import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.ProcessEngineConfigurer;
+import org.chancery.engine.gate.SharedMappingsEngineConfiguration;
 import org.chancery.engine.gate.StartupRetry;
 import org.chancery.engine.membership.DefaultClusterNodeService;
 import org.chancery.engine.membership.MembershipApprovalService;
@@ -197,6 +198,11 @@ public final class EngineNode implements Engine {
     /** Starts a node that reports each commit stage to the given failpoints. For fault injection tests. */
     public static Engine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
         return start(config, ledger, keys, failpoints, ShardContext.standalone(config.clock()));
+    }
+
+    /** Begins the slowest part of {@link #start} in the background. Optional. */
+    public static void preload(boolean postgres) {
+        SharedMappingsEngineConfiguration.preload(postgres ? "postgres" : "h2");
     }
 
     static EngineNode start(

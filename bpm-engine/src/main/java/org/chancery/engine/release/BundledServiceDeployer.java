@@ -4,7 +4,9 @@ import java.sql.Connection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ReleaseService.BundledService;
@@ -22,7 +24,16 @@ record BundledServiceDeployer(
         List<ServiceBundle> services,
         DefaultModelService models,
         DeploymentHistory history,
-        DeniedDeploymentLog deniedAttempts) {
+        DeniedDeploymentLog deniedAttempts,
+        Map<ServiceBundle, List<String>> cachedKeys) {
+
+    BundledServiceDeployer(
+            List<ServiceBundle> services,
+            DefaultModelService models,
+            DeploymentHistory history,
+            DeniedDeploymentLog deniedAttempts) {
+        this(services, models, history, deniedAttempts, new ConcurrentHashMap<>());
+    }
 
     private enum Status {
         KNOWN,
@@ -31,9 +42,13 @@ record BundledServiceDeployer(
     }
 
     void deploy(ScheduledDeployer deployer) {
+        if (deployer.read(repository -> services.stream()
+                .allMatch(service -> history.wasDeployed(repository.connection(), service.resources())))) {
+            return; // a restart parses no model
+        }
         for (ServiceBundle service : inDependencyOrder()) {
             switch (deployer.read(repository -> status(repository, service))) {
-                case NEW -> models.deploy(service.name(), service.resources());
+                case NEW -> models.deployFiles(service.name(), service.resources());
                 case HELD_BACK ->
                     deniedAttempts.recordSkippedBundle(
                             service.name(), files(service).hash());
@@ -60,9 +75,8 @@ record BundledServiceDeployer(
     private Stream<ServiceBundle> dependencies(ServiceBundle service) {
         return files(service).manifest().stream()
                 .flatMap(manifest -> manifest.services().stream())
-                .flatMap(key -> services.stream()
-                        .filter(other ->
-                                DeploymentHistory.processKeys(files(other)).contains(key)));
+                .flatMap(key ->
+                        services.stream().filter(other -> processKeys(other).contains(key)));
     }
 
     List<BundledService> skipped(ReleaseRepository repository) {
@@ -86,16 +100,19 @@ record BundledServiceDeployer(
         if (history.wasDeployed(connection, service.resources())) {
             return false;
         }
-        ModelFiles files = files(service);
-        return history.replacesUserDeployment(connection, files)
-                || DeploymentHistory.processKeys(files).stream()
+        return history.replacesUserDeployment(connection, files(service))
+                || processKeys(service).stream()
                         .anyMatch(key -> !repository
                                 .findByServiceAndState(key, State.APPROVED)
                                 .isEmpty());
     }
 
-    private static String key(ServiceBundle service) {
-        List<String> keys = DeploymentHistory.processKeys(files(service));
+    private List<String> processKeys(ServiceBundle service) {
+        return cachedKeys.computeIfAbsent(service, first -> DeploymentHistory.processKeys(files(service)));
+    }
+
+    private String key(ServiceBundle service) {
+        List<String> keys = processKeys(service);
         return keys.isEmpty() || keys.contains(service.name()) ? service.name() : keys.getFirst();
     }
 
