@@ -1,7 +1,6 @@
 package org.chancery.engine.gate;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -12,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Optional;
+import org.chancery.engine.h2.JdbcProxies;
 
 /**
  * A connection that commits through the commit gate. Reads go directly to the database; writes are captured by
@@ -119,7 +119,7 @@ final class GatedConnection implements InvocationHandler {
                 (proxy, method, args) -> switch (method.getName()) {
                     case "getConnection" -> self;
                     case "unwrap" -> throw new SQLException("the gate cannot be bypassed");
-                    default -> ReadOnlyResultSet.wrap(call(plain, method, args), Optional.empty());
+                    default -> ReadOnlyResultSet.wrap(JdbcProxies.call(plain, method, args), Optional.empty());
                 });
     }
 
@@ -198,20 +198,12 @@ final class GatedConnection implements InvocationHandler {
     }
 
     private Object invokeDelegate(Method method, Object[] args) throws Throwable {
-        return call(delegate, method, args);
+        return JdbcProxies.call(delegate, method, args);
     }
 
     private static void rejectIf(boolean condition, String feature) throws SQLException {
         if (condition) {
             throw new SQLFeatureNotSupportedException("The gate does not support " + feature);
-        }
-    }
-
-    static Object call(Object target, Method method, Object[] args) throws Throwable {
-        try {
-            return method.invoke(target, args);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
         }
     }
 }

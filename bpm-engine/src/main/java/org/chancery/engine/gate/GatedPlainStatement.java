@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Optional;
+import org.chancery.engine.h2.JdbcProxies;
 
 /** A statement without parameters. Reads go to the database; writes run as prepared statements. */
 final class GatedPlainStatement implements InvocationHandler {
@@ -44,7 +45,7 @@ final class GatedPlainStatement implements InvocationHandler {
             case "addBatch", "executeBatch", "executeLargeBatch":
                 throw new SQLFeatureNotSupportedException("The gate supports batches of prepared statements only");
             case "getUpdateCount":
-                return count >= 0 ? (Object) count : GatedConnection.call(delegate, method, args);
+                return count >= 0 ? (Object) count : JdbcProxies.call(delegate, method, args);
             case "getConnection":
                 return gated.self();
             case "unwrap":
@@ -55,7 +56,7 @@ final class GatedPlainStatement implements InvocationHandler {
     }
 
     private Object invokeDelegate(Object proxy, Method method, Object[] args) throws Throwable {
-        return ReadOnlyResultSet.wrap(GatedConnection.call(delegate, method, args), Optional.of((Statement) proxy));
+        return ReadOnlyResultSet.wrap(JdbcProxies.call(delegate, method, args), Optional.of((Statement) proxy));
     }
 
     private Object read(Object proxy, Method method, Object[] args) throws Throwable {

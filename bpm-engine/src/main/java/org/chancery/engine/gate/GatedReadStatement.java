@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Optional;
+import org.chancery.engine.h2.JdbcProxies;
 
 /** A prepared query that delegates its calls and reports failures to the connection. */
 final class GatedReadStatement implements InvocationHandler {
@@ -48,7 +49,6 @@ final class GatedReadStatement implements InvocationHandler {
     }
 
     private Object invokeDelegate(Object proxy, Method method, Object[] args) throws Throwable {
-        return ReadOnlyResultSet.wrap(
-                GatedConnection.call(delegate, method, args), Optional.of((PreparedStatement) proxy));
+        return ReadOnlyResultSet.wrap(JdbcProxies.call(delegate, method, args), Optional.of((PreparedStatement) proxy));
     }
 }

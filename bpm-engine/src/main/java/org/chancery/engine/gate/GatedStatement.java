@@ -14,6 +14,7 @@ import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.chancery.engine.h2.JdbcProxies;
 
 /** A prepared write statement that tracks its bound parameters and captures row images of its changes. */
 final class GatedStatement implements InvocationHandler {
@@ -68,17 +69,17 @@ final class GatedStatement implements InvocationHandler {
             case "addBatch":
                 rejectSqlArgument(args);
                 batch.add(parameters.copy());
-                return byKey ? GatedConnection.call(delegate, method, args) : null;
+                return byKey ? JdbcProxies.call(delegate, method, args) : null;
             case "executeBatch":
                 return updateBatch();
             case "executeLargeBatch":
                 return Arrays.stream(updateBatch()).asLongStream().toArray();
             case "clearBatch":
                 batch.clear();
-                return GatedConnection.call(delegate, method, args);
+                return JdbcProxies.call(delegate, method, args);
             case "clearParameters":
                 parameters.clear();
-                return GatedConnection.call(delegate, method, args);
+                return JdbcProxies.call(delegate, method, args);
             case "executeQuery", "getResultSet", "getGeneratedKeys":
                 throw new SQLFeatureNotSupportedException(
                         "The gate does not support result sets from write statements");
@@ -87,7 +88,7 @@ final class GatedStatement implements InvocationHandler {
             case "unwrap":
                 throw new SQLException("the gate cannot be bypassed");
             default:
-                return GatedConnection.call(delegate, method, args);
+                return JdbcProxies.call(delegate, method, args);
         }
     }
 
@@ -102,7 +103,7 @@ final class GatedStatement implements InvocationHandler {
             case Object value
             when method.getName().equals("setNull") -> {
                 parameters.set(index, null);
-                GatedConnection.call(delegate, method, args);
+                JdbcProxies.call(delegate, method, args);
             }
             case null, default -> setOther(index, method, args);
         }
@@ -128,14 +129,14 @@ final class GatedStatement implements InvocationHandler {
                             "The gate stores timestamps in UTC and does not accept a calendar");
                 }
                 parameters.set(index, args[1] instanceof String text ? StorableTextValidator.require(text) : args[1]);
-                GatedConnection.call(delegate, method, args);
+                JdbcProxies.call(delegate, method, args);
             }
             case "setBinaryStream", "setBlob", "setAsciiStream", "setCharacterStream", "setClob" -> {
                 if (args[1] != null) {
                     throw new SQLFeatureNotSupportedException("The gate does not support " + method.getName());
                 }
                 parameters.set(index, null);
-                GatedConnection.call(delegate, method, args);
+                JdbcProxies.call(delegate, method, args);
             }
             default -> throw new SQLFeatureNotSupportedException("The gate does not support " + method.getName());
         }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.ibatis.mapping.BoundSql;
 import org.apache.ibatis.mapping.ParameterMapping;
-import org.apache.ibatis.reflection.MetaObject;
+import org.apache.ibatis.reflection.Reflector;
 import org.apache.ibatis.session.Configuration;
 import org.operaton.bpm.engine.EntityTypes;
 import org.operaton.bpm.engine.ProcessEngineException;
@@ -65,7 +65,7 @@ final class LedgerHistorySession extends BatchDbSqlSession {
             if (operation instanceof DbEntityOperation change && isHistory(change.getEntity())) {
                 try {
                     record(change.getOperationType(), change.getEntity());
-                } catch (SQLException e) {
+                } catch (SQLException | ReflectiveOperationException e) {
                     throw new ProcessEngineException("history cannot be recorded", e);
                 }
                 if (isDeploymentLog(change.getEntity())) {
@@ -90,7 +90,7 @@ final class LedgerHistorySession extends BatchDbSqlSession {
                 && EntityTypes.DEPLOYMENT.equals(entry.getEntityType());
     }
 
-    private void record(DbOperationType type, DbEntity entity) throws SQLException {
+    private void record(DbOperationType type, DbEntity entity) throws SQLException, ReflectiveOperationException {
         String statement = switch (type) {
             case INSERT -> dbSqlSessionFactory.getInsertStatement(entity);
             case UPDATE -> dbSqlSessionFactory.getUpdateStatement(entity);
@@ -100,10 +100,10 @@ final class LedgerHistorySession extends BatchDbSqlSession {
         BoundSql sql = mappings.getMappedStatement(dbSqlSessionFactory.mapStatement(statement))
                 .getBoundSql(entity);
         BoundParameters parameters = new BoundParameters();
-        MetaObject properties = mappings.newMetaObject(entity);
+        Reflector getters = mappings.getReflectorFactory().findForClass(entity.getClass());
         int index = 1;
         for (ParameterMapping parameter : sql.getParameterMappings()) {
-            Object value = properties.getValue(parameter.getProperty());
+            Object value = getters.getGetInvoker(parameter.getProperty()).invoke(entity, null);
             parameters.set(index++, value instanceof String text ? StorableTextValidator.require(text) : value);
         }
         GateTransaction transaction =

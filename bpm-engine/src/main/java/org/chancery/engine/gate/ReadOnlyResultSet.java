@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Optional;
+import org.chancery.engine.h2.JdbcProxies;
 
 /** A read-only result set that exposes the gated statement instead of the underlying one. */
 final class ReadOnlyResultSet implements InvocationHandler {
@@ -47,7 +48,7 @@ final class ReadOnlyResultSet implements InvocationHandler {
                 if (name.startsWith("update")) {
                     throw new SQLFeatureNotSupportedException("The gate does not support updatable result sets");
                 }
-                return GatedConnection.call(delegate, method, args);
+                return JdbcProxies.call(delegate, method, args);
         }
     }
 }

@@ -15,14 +15,20 @@ final class StorableTextValidator {
 
     /** @throws CommitRejectedException with {@link InvalidInput} as its reason; the statement did not run */
     static String require(String text) throws CommitRejectedException {
-        if (text != null && text.codePoints().anyMatch(StorableTextValidator::isUnstorable)) {
+        if (text != null && !isStorable(text)) {
             throw new CommitRejectedException(
                     new InvalidInput(List.of(new InvalidInput.Problem("", "field.characters", Map.of()))));
         }
         return text;
     }
 
-    private static boolean isUnstorable(int c) {
-        return c == 0 || c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE;
+    private static boolean isStorable(String text) {
+        for (int i = 0, c; i < text.length(); i += Character.charCount(c)) {
+            c = text.codePointAt(i);
+            if (c == 0 || c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
+                return false;
+            }
+        }
+        return true;
     }
 }

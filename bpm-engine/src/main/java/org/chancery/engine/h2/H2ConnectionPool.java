@@ -9,8 +9,17 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import org.apache.ibatis.datasource.unpooled.UnpooledDataSource;
+import org.h2.engine.Database;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.db.MVTable;
 import org.h2.store.fs.FileUtils;
+import org.h2.table.Table;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +33,10 @@ public final class H2ConnectionPool extends HikariDataSource {
 
     /**
      * H2 settings. Times are in UTC. Writes are delayed, since only savepoints are trusted. The pool closes the
-     * database, because the JVM shutdown hook would run too early. The engine's few hundred statements are cached per
-     * connection. Compaction on close is disabled because of an H2 bug (ADR 0015).
+     * database, because the JVM shutdown hook would run too early. {@link CachingConnection} replaces H2's query cache. Compaction on close is disabled because of an H2 bug (ADR 0015).
      */
     private static final String SETTINGS =
-            ";TIME ZONE=UTC;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=5000;LOCK_TIMEOUT=10000;QUERY_CACHE_SIZE=256"
+            ";TIME ZONE=UTC;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=5000;LOCK_TIMEOUT=10000;QUERY_CACHE_SIZE=0"
                     + ";MAX_COMPACT_TIME=0"
                     + ";DEFAULT_NULL_ORDERING=HIGH"; // same as PostgreSQL
 
@@ -44,7 +52,7 @@ public final class H2ConnectionPool extends HikariDataSource {
     private H2ConnectionPool(
             H2Directory directory, JournaledPath.JournaledFile file, Connection first, Duration interval)
             throws SQLException {
-        super(config(directory.url() + SETTINGS));
+        super(config(directory.url() + SETTINGS, ""));
         this.directory = directory;
         this.file = file;
         this.first = first;
@@ -96,16 +104,16 @@ public final class H2ConnectionPool extends HikariDataSource {
 
     /** Creates an empty in-memory database that is discarded on close. */
     public static HikariDataSource inMemory() {
-        return new HikariDataSource(config("jdbc:h2:mem:scratch-" + UUID.randomUUID()
-                + ";TIME ZONE=UTC;QUERY_CACHE_SIZE=256;DEFAULT_NULL_ORDERING=HIGH"));
+        return new HikariDataSource(config(
+                "jdbc:h2:mem:scratch-" + UUID.randomUUID()
+                        + ";TIME ZONE=UTC;QUERY_CACHE_SIZE=0;DEFAULT_NULL_ORDERING=HIGH",
+                ""));
     }
 
     /** Creates a database that only this process can read, and only until it is closed. */
     public static HikariDataSource temporary(Path directory) {
-        HikariConfig config =
-                config("jdbc:h2:file:" + directory.toAbsolutePath().resolve("temporary") + ";CIPHER=AES" + SETTINGS);
-        config.setPassword(UUID.randomUUID() + " "); // the file's password, then the user's
-        return new HikariDataSource(config);
+        String url = "jdbc:h2:file:" + directory.toAbsolutePath().resolve("temporary") + ";CIPHER=AES" + SETTINGS;
+        return new HikariDataSource(config(url, UUID.randomUUID() + " ")); // the file's password, then the user's
     }
 
     /** Deletes the directory of a {@link #temporary} database, if it exists. */
@@ -117,11 +125,14 @@ public final class H2ConnectionPool extends HikariDataSource {
         return DriverManager.getConnection(directory.url() + SETTINGS, "sa", "");
     }
 
-    private static HikariConfig config(String url) {
+    private static HikariConfig config(String url, String password) {
         HikariConfig config = new HikariConfig();
-        config.setJdbcUrl(url);
-        config.setUsername("sa");
-        config.setPassword("");
+        config.setDataSource(new UnpooledDataSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                return new CachingConnection(url, "sa", password);
+            }
+        });
         config.setAutoCommit(false);
         config.setMaximumPoolSize(CONNECTIONS);
         config.setMinimumIdle(2);
@@ -132,6 +143,38 @@ public final class H2ConnectionPool extends HikariDataSource {
     @Override
     public Connection getConnection() throws SQLException {
         return writers.track(super.getConnection());
+    }
+
+    /**
+     * Counters that change with the database's content.
+     *
+     * @param schema changes with any definition
+     * @param tables by name; each changes with the table's rows, also when a change commits
+     */
+    public record Versions(long schema, Map<String, Long> tables) {}
+
+    /**
+     * Returns the current versions, after reading the whole file. Do not interrupt the thread, which would close it.
+     *
+     * @return empty if another program has changed the file, which the counters would miss
+     */
+    public Optional<Versions> readVersions() throws SQLException {
+        try {
+            if (!file.isUnaltered()) {
+                return Optional.empty();
+            }
+        } catch (IOException e) {
+            throw new SQLException("cannot read the database file", e);
+        }
+        Database database = ((SessionLocal) first.unwrap(JdbcConnection.class).getSession()).getDatabase();
+        long schema = database.getModificationMetaId();
+        Map<String, Long> tables = new HashMap<>();
+        for (Table table : database.getMainSchema().getAllTablesAndViews(null)) {
+            if (table instanceof MVTable) { // not a view or a link
+                tables.put(table.getName(), table.getMaxDataModificationId());
+            }
+        }
+        return Optional.of(new Versions(schema, tables));
     }
 
     SavepointScheduler savepoints() {

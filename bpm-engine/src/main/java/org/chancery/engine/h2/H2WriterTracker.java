@@ -1,12 +1,10 @@
 package org.chancery.engine.h2;
 
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,8 +43,9 @@ final class H2WriterTracker {
     }
 
     private static boolean isReadOnly(String sql) {
-        String text = sql.stripLeading().toLowerCase(Locale.ROOT);
-        return text.startsWith("select") && !text.contains("for update");
+        return sql.stripLeading().regionMatches(true, 0, "select", 0, 6)
+                && !sql.contains("for update")
+                && !sql.contains("FOR UPDATE");
     }
 
     private final class TrackedConnection implements InvocationHandler {
@@ -61,18 +60,17 @@ final class H2WriterTracker {
         @Override
         public Object invoke(Object proxy, Method method, Object[] args) throws Throwable {
             String name = method.getName();
-            boolean mayWrite = switch (name) {
-                case "prepareStatement" -> !isReadOnly((String) args[0]);
-                case "createStatement", "prepareCall" -> true;
-                default -> false;
-            };
+            boolean mayWrite = !writer.get()
+                    && switch (name) {
+                        case "prepareStatement" -> !isReadOnly((String) args[0]);
+                        case "createStatement", "prepareCall" -> true;
+                        default -> false;
+                    };
             if (mayWrite && !delegate.isClosed() && writer.compareAndSet(false, true)) {
                 permits.acquireUninterruptibly();
             }
             try {
-                return name.equals("equals") ? proxy == args[0] : method.invoke(delegate, args);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
+                return name.equals("equals") ? proxy == args[0] : JdbcProxies.call(delegate, method, args);
             } finally {
                 if (name.equals("close") && writer.compareAndSet(true, false)) {
                     permits.release();

@@ -28,6 +28,8 @@ public final class JournaledPath extends FilePathWrapper {
 
         private final Path file;
         private final RollbackJournal journal;
+        private final BlockDigests digests = new BlockDigests();
+
         /** H2's own channel. Closing a second channel would release its POSIX lock. */
         private volatile FileChannel channel;
 
@@ -49,6 +51,11 @@ public final class JournaledPath extends FilePathWrapper {
         /** Returns whether H2 aborted and reopened the file, which may be inconsistent. */
         boolean wasReopened() {
             return reopened;
+        }
+
+        /** Reads the whole file, and returns whether only H2 has written to it. */
+        boolean isUnaltered() throws IOException {
+            return !reopened && digests.verify(channel);
         }
 
         /** H2 must have closed the file. */
@@ -85,7 +92,7 @@ public final class JournaledPath extends FilePathWrapper {
         }
         journaled.reopened |= journaled.channel != null;
         journaled.channel = file;
-        return new Channel(file, journaled.journal);
+        return new Channel(file, journaled.journal, journaled.digests);
     }
 
     private static final class Channel extends FileBaseDefault {
@@ -93,14 +100,17 @@ public final class JournaledPath extends FilePathWrapper {
         private final FileChannel file;
         private final RollbackJournal journal;
 
-        Channel(FileChannel file, RollbackJournal journal) {
+        private final BlockDigests digests;
+
+        Channel(FileChannel file, RollbackJournal journal, BlockDigests digests) {
+            this.digests = digests;
             this.file = file;
             this.journal = journal;
         }
 
         @Override
         public int write(ByteBuffer bytes, long position) throws IOException {
-            return journal.write(file, bytes, position);
+            return digests.write(bytes, position, () -> journal.write(file, bytes, position));
         }
 
         @Override
@@ -110,7 +120,7 @@ public final class JournaledPath extends FilePathWrapper {
 
         @Override
         public int read(ByteBuffer bytes, long position) throws IOException {
-            return file.read(bytes, position);
+            return digests.read(file, bytes, position);
         }
 
         @Override

@@ -34,6 +34,7 @@ final class IntegrityScan {
 
     private final AlignedSnapshotReader reader;
     private final LedgerStateStore ledger;
+    private final VerifiedTables verified;
     private final Deque<TableDefinition> tables = new ArrayDeque<>();
     private final List<DivergentRow> divergent = new ArrayList<>();
     private final List<Difference> schemaDifferences = new ArrayList<>();
@@ -49,6 +50,12 @@ final class IntegrityScan {
     private long suspectCount;
 
     IntegrityScan(AlignedSnapshotReader reader, LedgerStateStore ledger) {
+        this(reader, ledger, new VerifiedTables());
+    }
+
+    /** @param verified what this scan skips, and receives what it finds to be equal */
+    IntegrityScan(AlignedSnapshotReader reader, LedgerStateStore ledger, VerifiedTables verified) {
+        this.verified = verified;
         this.reader = reader;
         this.ledger = ledger;
     }
@@ -62,7 +69,7 @@ final class IntegrityScan {
     boolean next() throws SQLException {
         if (!started) {
             started = true;
-            schemaDifferences.addAll(reader.read((snapshot, inFlight) -> compareSchema(LiveSchema.load(snapshot))));
+            start();
         } else if (!tables.isEmpty()) {
             try {
                 step(tables.peek());
@@ -71,6 +78,17 @@ final class IntegrityScan {
             }
         }
         return !tables.isEmpty();
+    }
+
+    private void start() throws SQLException {
+        if (verified.containsSchema()) {
+            tables.addAll(ledger.tables());
+        } else {
+            schemaDifferences.addAll(reader.read((snapshot, inFlight) -> compareSchema(LiveSchema.load(snapshot))));
+        }
+        if (schemaDifferences.isEmpty()) {
+            verified.addSchema();
+        }
     }
 
     private void step(TableDefinition table) throws SQLException {
@@ -83,7 +101,7 @@ final class IntegrityScan {
                 }
                 finishTable();
             }
-        } else if (hashMatches(table)) {
+        } else if (verified.contains(table.name()) || hashMatches(table)) {
             rows += ledger.count(table);
             finishTable();
         } else {
@@ -110,7 +128,11 @@ final class IntegrityScan {
                 number.increment();
             }
         });
-        return ledger.matches(table, live, number.sum(), except);
+        boolean matches = ledger.matches(table, live, number.sum(), except);
+        if (matches && except.isEmpty()) {
+            verified.add(table.name());
+        }
+        return matches;
     }
 
     /** Returns whether the current table's hash differs and the rows are still being identified. */

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows the ledger on its own thread and repeatedly compares the live rows with it. It sleeps twice as long as it
- * works, but throttling never extends a scan beyond a minute, and a small database costs almost nothing. Only
+ * works, but throttling never extends a scan beyond a minute, and tables that have not changed are skipped. Only
  * {@link #restore} writes to the database.
  */
 public final class IntegrityScanner implements AutoCloseable {
@@ -34,6 +34,10 @@ public final class IntegrityScanner implements AutoCloseable {
 
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(30);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Leaves the processors to the rest of the start, during which no user is served. */
+    private static final Duration FIRST_SCAN_DELAY = Duration.ofSeconds(8);
+
     private static final long TICK_MILLIS = 500;
     private static final long CATCH_UP_BATCH = 50;
     private static final int SLEEP_FACTOR = 2;
@@ -165,13 +169,16 @@ public final class IntegrityScanner implements AutoCloseable {
 
     private void scanLoop() throws SQLException {
         AlignedSnapshotReader reader = new AlignedSnapshotReader(database, gate.appliedLeaves(), state);
-        long lastStarted = System.nanoTime() - interval.toNanos();
+        VerifiedTables verified = new VerifiedTables();
+        long lastStarted =
+                System.nanoTime() - Math.max(0, interval.minus(FIRST_SCAN_DELAY).toNanos());
 
         while (!stopped && !state.isClosed()) {
             catchUp();
             if (isScanRequested() || wasRestored() || since(lastStarted).compareTo(interval) >= 0) {
                 lastStarted = System.nanoTime();
-                runScan(new IntegrityScan(reader, state));
+                verified.refresh(database, state);
+                runScan(new IntegrityScan(reader, state, verified));
                 justRebuilt = false;
             }
             saveIfDue();

@@ -37,7 +37,7 @@ public final class FileSigningKey implements NoteSigner {
 
     private final KeyAlgorithmProvider provider;
     private final KeyStore store;
-    private final PrivateKey key;
+    private final KeyAlgorithmProvider.Signer signer;
     private final String name;
     private final byte[] publicKey;
     private final char[] password;
@@ -52,7 +52,7 @@ public final class FileSigningKey implements NoteSigner {
         this.provider = provider;
         this.store = store;
         this.password = password;
-        this.key = (PrivateKey) store.getKey(entry, password);
+        this.signer = provider.signer((PrivateKey) store.getKey(entry, password));
         this.name = name;
         this.publicKey = provider.encodePublicKey(certificate.getPublicKey());
         if (!provider.algorithm().isKey(publicKey)) {
@@ -125,7 +125,7 @@ public final class FileSigningKey implements NoteSigner {
     @Override
     public byte[] sign(byte[] message) {
         try {
-            return provider.sign(key, message);
+            return signer.sign(message);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot sign with a loaded key", e);
         }

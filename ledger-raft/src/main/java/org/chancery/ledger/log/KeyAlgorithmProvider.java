@@ -16,6 +16,7 @@ import java.util.Arrays;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -114,14 +115,24 @@ enum KeyAlgorithmProvider {
         };
     }
 
-    byte[] sign(PrivateKey key, byte[] message) throws GeneralSecurityException {
+    /** Signs messages with one key. Thread-safe. */
+    @FunctionalInterface
+    interface Signer {
+
+        byte[] sign(byte[] message) throws GeneralSecurityException;
+    }
+
+    Signer signer(PrivateKey key) {
         if (key instanceof EdECPrivateKey edwards && this == ED25519) {
             // the same bytes as the JDK's (RFC 8032 §5.1.6) in a fraction of the time
-            byte[] signed = new byte[Ed25519.SIGNATURE_SIZE];
-            Ed25519.sign(edwards.getBytes().orElseThrow(), 0, message, 0, message.length, signed, 0);
-            return signed;
+            var expanded = new Ed25519PrivateKeyParameters(edwards.getBytes().orElseThrow());
+            return message -> {
+                byte[] signed = new byte[Ed25519.SIGNATURE_SIZE];
+                expanded.sign(Ed25519.Algorithm.Ed25519, null, message, 0, message.length, signed, 0);
+                return signed;
+            };
         }
-        return sign(Signature.getInstance(signature, provider()), key, message);
+        return message -> sign(Signature.getInstance(signature, provider()), key, message);
     }
 
     /** Signs with any provider's signer and returns the algorithm's canonical form. */

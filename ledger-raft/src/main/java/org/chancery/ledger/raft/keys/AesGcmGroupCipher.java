@@ -27,6 +27,9 @@ final class AesGcmGroupCipher implements GroupCipher {
     private static final int TAG_BITS = 128;
     private static final int HEADER = 1 + Long.BYTES + NONCE_BYTES;
 
+    /** Reused, because creating one and expanding its key take longer than encrypting a record. */
+    private static final ThreadLocal<Cipher> CIPHER = new ThreadLocal<>();
+
     private final SecureRandom random = new SecureRandom();
     private final Supplier<GroupKeyRing> keys;
     private final Supplier<List<Rotation>> rotations;
@@ -101,7 +104,11 @@ final class AesGcmGroupCipher implements GroupCipher {
     }
 
     private static Cipher cipher(int mode, byte[] secret, byte[] nonce, UUID recordId) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        Cipher cipher = CIPHER.get();
+        if (cipher == null) {
+            cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            CIPHER.set(cipher);
+        }
         cipher.init(mode, new SecretKeySpec(secret, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(recordId.getMostSignificantBits())
