@@ -11,6 +11,7 @@ import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
 import org.chancery.perf.Timing;
+import org.chancery.perf.faults.ChildJvms;
 
 /**
  * {@code ./chancery bench age}: compares a node that has closed many cases with one that has closed none (I10). Both have
@@ -36,7 +37,7 @@ public record AgeBench(Path directory, int closed, int open) {
         OUT.println(MachineInfo.describe(Files.createDirectories(directory)));
         List<String> missed = new ArrayList<>();
         BenchResources.runWith(resources -> {
-            BenchSystemLauncher launcher = new BenchSystemLauncher(directory, resources, List.of());
+            BenchSystemLauncher launcher = new BenchSystemLauncher(directory, resources, ChildJvms.NODE_OPTIONS);
             fill(launcher, "old", closed);
             DataFiles.deleteRecursively(directory.resolve("new"));
             fill(launcher, "new", 0);
@@ -68,6 +69,9 @@ public record AgeBench(Path directory, int closed, int open) {
         }
         ComparedSystem node = launcher.startSingleNode(name);
         node.target().send(0, "start " + BenchModel.PERMIT + " " + CLIENTS + " " + open);
+        if (!node.target().send(0, "open").equals(Integer.toString(open))) {
+            throw new IOException(name + " does not have " + open + " open cases");
+        }
         long before = node.bytes();
         long done = 0;
         while (done < cases) {

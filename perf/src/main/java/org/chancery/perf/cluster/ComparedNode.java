@@ -114,7 +114,7 @@ public final class ComparedNode {
 
     /** Starts cases and leaves them open. */
     private String open(BenchModel model, int clients, int cases) throws InterruptedException {
-        ParallelTasks.run(cases, clients, number -> model.start(subject.newClient(0), serial.incrementAndGet()));
+        ParallelTasks.run(clients, cases, number -> model.start(subject.newClient(0), serial.incrementAndGet()));
         return "ok";
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.function.Function;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -37,7 +38,8 @@ public record LoadTestNode(RegistrationWorkload load, Function<String[], String>
                 EngineVariant.config(CrashTestNode.database(directory)).withDataDirectory(directory.resolve("engine"));
         BenchNodeServer node = new BenchNodeServer(
                 BenchNodeServer.ledgerConfig(directory),
-                SyntheticDivisions.extendConfig(Integer.getInteger(SyntheticDivisions.COUNT_PROPERTY, 0), config));
+                SyntheticDivisions.extendConfig(Integer.getInteger(SyntheticDivisions.COUNT_PROPERTY, 0), config)
+                        .withArchiveDelay(Duration.ZERO));
         Engine engine = node.engine();
 
         LoadTestNode loaded = new LoadTestNode(

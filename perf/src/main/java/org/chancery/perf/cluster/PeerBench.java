@@ -12,6 +12,7 @@ import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.SampleSummary;
 import org.chancery.perf.cluster.ComparedSystem.Block;
+import org.chancery.perf.faults.ChildJvms;
 
 /**
  * {@code ./chancery bench peer} and {@code bench cluster}: compare Chancery with unmodified Operaton on PostgreSQL, on
@@ -60,8 +61,8 @@ public record PeerBench(
 
     /** @param cluster whether to compare three nodes with a server that has two synchronous replicas */
     public static void run(boolean cluster, int clients, int seconds, int rounds) throws Exception {
-        PeerBench bench =
-                new PeerBench(clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, List.of(), System.out);
+        PeerBench bench = new PeerBench(
+                clients, seconds, rounds, JitWarmUp.DEFAULT_MAX_DURATION, ChildJvms.NODE_OPTIONS, System.out);
         BenchResources.runWith(resources -> bench.compare(resources, cluster));
     }
 

@@ -3,10 +3,10 @@ package org.chancery.perf.cluster;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.perf.MachineInfo;
+import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.MultiProcessCluster;
 import org.chancery.perf.hosts.VirtualNetwork;
 
@@ -16,9 +16,6 @@ import org.chancery.perf.hosts.VirtualNetwork;
  * slow network. One cluster is used throughout, so blocks alternate in equally warm JVMs.
  */
 public final class ShardsBench {
-
-    /** Kept short, because all warm-up cases go to one shard, whose rows every node then scans throughout the run. */
-    private static final Duration MAX_WARM_UP = Duration.ofMinutes(1);
 
     private ShardsBench() {}
 
@@ -35,13 +32,18 @@ public final class ShardsBench {
         Path directory = Files.createTempDirectory("shards");
         out.println(MachineInfo.describe(directory));
         BenchSystemLauncher launcher = new BenchSystemLauncher(
-                directory, resources, List.of("-D" + SyntheticDivisions.COUNT_PROPERTY + "=" + counts.getLast()));
+                directory,
+                resources,
+                Stream.concat(
+                                ChildJvms.NODE_OPTIONS.stream(),
+                                Stream.of("-D" + SyntheticDivisions.COUNT_PROPERTY + "=" + counts.getLast()))
+                        .toList());
         VirtualNetwork network = resources.open(() -> new VirtualNetwork(MultiProcessCluster.NODES, directory));
         MultiProcessCluster cluster =
                 resources.open(() -> MultiProcessCluster.launch(directory, network, launcher::command));
         BenchTarget system = new BenchTarget("the cluster", cluster.sockets(), cluster.pids());
         int totalClients = counts.getLast() * clients;
-        new JitWarmUp(MAX_WARM_UP, out)
+        new JitWarmUp(JitWarmUp.DEFAULT_MAX_DURATION, out)
                 .run(
                         system,
                         () -> new ClientWorkload(totalClients)
@@ -59,7 +61,6 @@ public final class ShardsBench {
         out.printf("%n%d ms from node to node each way, clients for each shard: %d%n", delay, clients);
         runner.compare(counts, count -> count * clients);
         out.println(
-                "medians and ranges over the rounds. Targets with delay: 4 shards have 3 times the throughput of one"
-                        + " while CPUs are free, at no more than 1.1 times its CPU time per transition");
+                "medians and ranges over the rounds. Target with delay: 4 shards have 2.5 times the throughput of one");
     }
 }

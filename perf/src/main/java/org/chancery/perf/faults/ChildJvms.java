@@ -17,6 +17,16 @@ public final class ChildJvms {
     public static final List<String> LIGHTWEIGHT_OPTIONS =
             List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m");
 
+    /** The options with which {@code bin/chancery} runs a node on Linux. A JVM ignores those that it lacks. */
+    public static final List<String> NODE_OPTIONS = List.of(
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:MaxInlineLevel=9",
+            "-XX:InlineSmallCode=1000",
+            "-XX:FreqInlineSize=150",
+            "-XX:MaxTenuringThreshold=1",
+            "-XX:+UseCompactObjectHeaders",
+            "-XX:+UseTransparentHugePages");
+
     private ChildJvms() {}
 
     /** @param directory the directory for the shared class data archive */

@@ -1,6 +1,7 @@
 package org.chancery.perf.faults;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
@@ -64,8 +66,20 @@ final class ConsistencyChecker {
         checkAcknowledgedStarts();
         jobs.forEach(this::checkJobRanOnce);
         checkCompletions();
+        checkArchivingRan();
         violations.addAll(audit(shards));
         return violations;
+    }
+
+    private void checkArchivingRan() {
+        for (Engine shard : shards) {
+            boolean archived = LongStream.range(0, shard.ledger().head().size())
+                    .anyMatch(index -> new String(shard.ledger().leaf(index).publicPart(), StandardCharsets.UTF_8)
+                            .contains("cases-archived"));
+            if (!archived) {
+                violations.add("shard " + (shards.indexOf(shard) + 1) + " has archived no case");
+            }
+        }
     }
 
     private void checkAcknowledgedStarts() {

@@ -19,7 +19,7 @@ import org.chancery.perf.Timing;
 
 /**
  * Runs seeded rounds that kill a node at a commit gate step and restart it. Each start verifies the state left by the
- * previous one. With PostgreSQL, the server is also killed in every third round.
+ * previous one. Every second pass over the steps kills it while it archives. With PostgreSQL, the server is also killed in every third round.
  */
 public final class CrashRecoveryRunner {
 
@@ -85,7 +85,13 @@ public final class CrashRecoveryRunner {
                 server.get().createDatabase(databaseName(data));
             }
         }
-        int status = runNode(data, round, List.of("r" + round, step.name(), Integer.toString(occurrence)));
+        boolean archiving = round / Step.values().length % 2 == 1;
+        int status = runNode(
+                data,
+                round,
+                archiving
+                        ? List.of("r" + round, step.name(), Integer.toString(1 + occurrence % 2), "cases-archived")
+                        : List.of("r" + round, step.name(), Integer.toString(occurrence)));
         if (server.isPresent() && round % SERVER_CRASH_INTERVAL == 0) {
             server.get().kill();
             server.get().restart();

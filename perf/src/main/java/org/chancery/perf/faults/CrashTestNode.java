@@ -2,6 +2,7 @@ package org.chancery.perf.faults;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.TimerSettings;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.engine.fixtures.RetryingClient;
@@ -51,20 +53,32 @@ public final class CrashTestNode {
     private static final int CALLS_PER_CLIENT = 60;
     private static final int MAX_DELAY_MICROS = 4_000;
 
+    private static final TimerSettings FREQUENT_ARCHIVING = new TimerSettings(
+            Duration.ofMillis(200),
+            TimerSettings.DEFAULT.jobPolling(),
+            TimerSettings.DEFAULT.integrityScan(),
+            TimerSettings.DEFAULT.stateComparison());
+
     private CrashTestNode() {}
 
-    /** @param args the data directory, the name of this round, and optionally the step and occurrence */
+    /** @param args the data directory, the name of this round, and optionally the step, its occurrence, and a text that the record must contain */
     public static void main(String[] args) throws Exception {
         Path directory = Path.of(args[0]);
         AtomicBoolean armed = new AtomicBoolean();
         CommitFailpoints failpoints = args.length > 2
-                ? new CrashFailpoint(CommitFailpoints.Step.valueOf(args[2]), Integer.parseInt(args[3]), armed)
+                ? new CrashFailpoint(
+                        CommitFailpoints.Step.valueOf(args[2]),
+                        new AtomicInteger(Integer.parseInt(args[3])),
+                        args.length > 4 ? args[4] : "",
+                        armed)
                 : CommitFailpoints.NONE;
         ClientCallLog callLog = new ClientCallLog(directory.resolve("call-log"));
         try (LedgerNode ledgerNode =
                         LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/faults", directory));
                 Engine engine = EngineNode.start(
-                        config(directory, "round.bpmn", false),
+                        config(directory, "round.bpmn", false)
+                                .withTimers(FREQUENT_ARCHIVING)
+                                .withArchiveDelay(Duration.ZERO),
                         ledgerNode.ledger(),
                         ledgerNode.subjectKeys(),
                         failpoints)) {
@@ -147,16 +161,15 @@ public final class CrashTestNode {
     }
 
     /** Halts the JVM as {@code kill -9} would: no shutdown hooks, no flushing. */
-    private record CrashFailpoint(CommitFailpoints.Step step, AtomicInteger remaining, AtomicBoolean armed)
+    private record CrashFailpoint(CommitFailpoints.Step step, AtomicInteger remaining, String text, AtomicBoolean armed)
             implements CommitFailpoints {
-
-        CrashFailpoint(CommitFailpoints.Step step, int occurrence, AtomicBoolean armed) {
-            this(step, new AtomicInteger(occurrence), armed);
-        }
 
         @Override
         public void onStep(Step reached, LedgerEntry record) {
-            if (!armed.get() || reached != step || remaining.decrementAndGet() != 0) {
+            if (!armed.get()
+                    || reached != step
+                    || !new String(record.publicPart(), StandardCharsets.UTF_8).contains(text)
+                    || remaining.decrementAndGet() != 0) {
                 return;
             }
             if (step != Step.PROPOSING) {

@@ -12,8 +12,7 @@ import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.DiskSpace;
 
 /**
- * A cluster node, without Spring, into which faults are injected from outside. Each case has one user task and two
- * jobs. It serves space-separated requests over a {@link UnixSocketRpc}; see {@link #execute}.
+ * A cluster node, without Spring, into which faults are injected from outside. Each case has one user task and two jobs, and is archived when it ends. It serves space-separated requests over a {@link UnixSocketRpc}; see {@link #execute}.
  */
 public final class FaultTestNode {
 
@@ -44,7 +43,9 @@ public final class FaultTestNode {
         Path directory = Path.of(args[0]);
         BenchNodeServer node = new BenchNodeServer(
                 BenchNodeServer.ledgerConfig(directory).withDiskSpace(DiskSpace.of(directory, MIN_FREE_BYTES)),
-                CrashTestNode.config(directory, MODEL, true).withDataDirectory(directory.resolve("engine")));
+                CrashTestNode.config(directory, MODEL, true)
+                        .withDataDirectory(directory.resolve("engine"))
+                        .withArchiveDelay(Duration.ZERO));
         node.serve(Path.of(args[1]), new FaultTestNode(node)::handle);
     }
 

@@ -136,6 +136,6 @@ final class BulkCaseLoader {
     }
 
     private Optional<CaseEntity> find(String number) {
-        return transactions.run(connection -> new CaseRepository(connection).findByNumber(number));
+        return transactions.run(connection -> new CaseRepository(connection).findSummary(number));
     }
 }

@@ -104,11 +104,11 @@ final class CaseRowTemplate {
     }
 
     /**
-     * Returns mutable rows for a copy that was submitted {@code serial} seconds later. Ids increase, like the engine's.
+     * Returns mutable rows for a copy that was submitted {@code serial} seconds later, or earlier if it has ended. Ids increase, like the engine's.
      */
     List<Row> copy(long serial) {
         String digits = digits(serial);
-        long offsetMillis = TimeUnit.SECONDS.toMillis(serial);
+        long offsetMillis = TimeUnit.SECONDS.toMillis(source.endedAt().isPresent() ? -serial : serial);
         List<Row> copies = new ArrayList<>();
         for (Row row : rows) {
             Map<String, Object> cells = new LinkedHashMap<>(row.cells());

@@ -41,7 +41,10 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
                 ? Files.createDirectories(kept.get().toAbsolutePath())
                 : Files.createTempDirectory("chancery-bench-inbox");
         System.out.println(MachineInfo.describe(directory));
-        new InboxBench(Path.of(System.getProperty(ApplicationNodeLauncher.JAR_PROPERTY)), List.of(), directory)
+        new InboxBench(
+                        Path.of(System.getProperty(ApplicationNodeLauncher.JAR_PROPERTY)),
+                        ChildJvms.NODE_OPTIONS,
+                        directory)
                 .measure(open, closed, seconds, System.out::println);
         if (kept.isEmpty()) {
             DataFiles.deleteRecursively(directory);

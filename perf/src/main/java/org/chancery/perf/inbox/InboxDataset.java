@@ -56,6 +56,8 @@ record InboxDataset(Path data, int open, int closed) {
                     () -> loader.loadClosedTasks(closed), Thread.ofPlatform().daemon()::start);
             loader.loadOpenTasks(open);
             closedTasks.join();
+            ((EngineNode) engine).runBackgroundTasks(); // archives the rest
+            engine.cases().list(PermitServiceFixture.FOUNDER, "", 0, 1); // waits for the projection
             ClerkAccounts.provision(engine.accounts());
             System.out.printf("%,d open and %,d closed tasks: %.0f s%n", open, closed, Timing.secondsSince(start));
             IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
@@ -73,6 +75,7 @@ record InboxDataset(Path data, int open, int closed) {
         List<ServiceBundle> services = new ArrayList<>(base.services());
         services.add(PermitServiceFixture.bundle());
         return new EngineConfig(base.nodeId(), base.database(), base.clock(), services, base.checks(), false)
-                .withDataDirectory(data.resolve("engine"));
+                .withDataDirectory(data.resolve("engine"))
+                .withArchiveDelay(Duration.ZERO);
     }
 }
