@@ -25,6 +25,7 @@ import org.springframework.util.unit.DataSize;
  * @param anonymousRateLimit per-address rate limit for anonymous receipt requests
  * @param filingsPerHour applications that one account may submit per hour to each shard; the demo profile raises it
  * @param archiveAfter how long a closed case stays in the database before it is archived
+ * @param retention how long access logs and notifications are served
  * @param signatures signature algorithms in addition to Ed25519
  * @param keystore the secret that unlocks the node's keys
  * @param backup the encryption of backups
@@ -48,6 +49,7 @@ public record ChanceryProperties(
         @DefaultValue AnonymousRateLimit anonymousRateLimit,
         @DefaultValue("10") int filingsPerHour,
         @DefaultValue("10m") Duration archiveAfter,
+        @DefaultValue Retention retention,
         @DefaultValue Signatures signatures,
         @DefaultValue Keystore keystore,
         @DefaultValue Backup backup,
@@ -68,6 +70,16 @@ public record ChanceryProperties(
         calendars = calendars == null ? Path.of("") : calendars; // an empty string binds to null
         operatorToken = operatorToken == null ? Path.of("") : operatorToken;
     }
+
+    /**
+     * Retention periods.
+     *
+     * @param accessLogs how long sign-ins and reads of personal data stay in the database; at least 184 days
+     * @param notifications how long a notification is listed
+     */
+    public record Retention(
+            @DefaultValue("1096d") Duration accessLogs,
+            @DefaultValue("366d") Duration notifications) {}
 
     /**
      * The voters in this process.

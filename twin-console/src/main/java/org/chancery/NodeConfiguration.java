@@ -23,6 +23,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.NotificationChannel;
+import org.chancery.engine.RetentionSettings;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.StartupException;
@@ -230,6 +231,9 @@ class NodeConfiguration {
                 .withDataDirectory(properties.data().resolve("engine"))
                 .withFilingsPerHour(properties.filingsPerHour())
                 .withArchiveDelay(properties.archiveAfter())
+                .withRetention(new RetentionSettings(
+                        properties.retention().accessLogs(),
+                        properties.retention().notifications()))
                 .withDirectDeployment(properties.directDeployment());
     }
 

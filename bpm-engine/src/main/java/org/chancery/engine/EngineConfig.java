@@ -29,7 +29,8 @@ import org.chancery.ledger.proof.NodeSigningKey;
  * @param directDeployment whether a single analyst may deploy without an approved {@linkplain ReleaseService release}
  * @param timers background task intervals
  * @param filingsPerHour applications that one account may submit to each shard
- * @param archiveDelay the time after which an ended case leaves the database; empty if it stays
+ * @param archiveDelay the time after which an ended case leaves the database; empty if it and old access logs stay
+ * @param retention how long access logs and notifications are served
  */
 public record EngineConfig(
         String nodeId,
@@ -46,7 +47,8 @@ public record EngineConfig(
         boolean directDeployment,
         TimerSettings timers,
         int filingsPerHour,
-        Optional<Duration> archiveDelay) {
+        Optional<Duration> archiveDelay,
+        RetentionSettings retention) {
 
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 10_000;
 
@@ -79,7 +81,8 @@ public record EngineConfig(
                 true,
                 TimerSettings.DEFAULT,
                 Integer.MAX_VALUE,
-                Optional.empty());
+                Optional.empty(),
+                RetentionSettings.DEFAULT);
     }
 
     /** Returns a copy that signs its records with this key. */
@@ -132,6 +135,11 @@ public record EngineConfig(
         return with(copy -> copy.archiveDelay = Optional.of(delay));
     }
 
+    /** Returns a copy with these retention periods. */
+    public EngineConfig withRetention(RetentionSettings periods) {
+        return with(copy -> copy.retention = periods);
+    }
+
     /** Returns the configuration for a shard's engine. Each additional shard has its own directory or schema. */
     public EngineConfig forShard(String name) {
         if (!name.matches(ShardRegistry.NAME_PATTERN)) {
@@ -169,7 +177,8 @@ public record EngineConfig(
                 copy.directDeployment,
                 copy.timers,
                 copy.filingsPerHour,
-                copy.archiveDelay);
+                copy.archiveDelay,
+                copy.retention);
     }
 
     /** The settings that a copy can change. */
@@ -185,6 +194,7 @@ public record EngineConfig(
         TimerSettings timers = timers();
         int filingsPerHour = filingsPerHour();
         Optional<Duration> archiveDelay = archiveDelay();
+        RetentionSettings retention = retention();
     }
 
     /** Returns the office's business calendar; empty if no service starts legal clocks. */

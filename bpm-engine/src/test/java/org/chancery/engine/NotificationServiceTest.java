@@ -348,4 +348,25 @@ class NotificationServiceTest {
         assertThatThrownBy(() -> notifications.requestVerification(applicant, contact))
                 .hasMessageContaining("person.erased");
     }
+
+    @Test
+    void notificationIsListedForItsRetentionPeriod(@TempDir Path directory) {
+        try (PermitFixture own = new PermitFixture(directory)) {
+            NotificationService service = own.engine.service(NotificationService.class);
+            own.submit(applicant);
+            String received = service.list(applicant, 10).getLast().id();
+
+            own.advanceClock(Duration.ofDays(365));
+            assertThat(service.list(applicant, 10))
+                    .extracting(CaseNotification::id)
+                    .contains(received);
+
+            own.advanceClock(Duration.ofDays(2));
+            assertThat(service.list(applicant, 10))
+                    .extracting(CaseNotification::id)
+                    .doesNotContain(received);
+            assertThat(service.unreadCount(applicant))
+                    .isEqualTo(service.list(applicant, 10).size());
+        }
+    }
 }

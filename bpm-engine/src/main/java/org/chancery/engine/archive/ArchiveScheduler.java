@@ -1,6 +1,6 @@
 package org.chancery.engine.archive;
 
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.chancery.engine.DaemonThreads;
@@ -13,13 +13,13 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a node's archiving and the clean-up of its history cache on their own thread, because a backlog takes long. */
+/** Runs a node's archiving, expiry and cache clean-up on their own thread, because a backlog takes long. */
 public final class ArchiveScheduler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveScheduler.class);
 
     private final CommitGate gate;
-    private final Optional<CaseArchiver> archiver;
+    private final List<Runnable> tasks;
     private final HistoryQueryExecutor history;
     private final ScheduledExecutorService executor = DaemonThreads.scheduler("case-archiver");
 
@@ -31,8 +31,13 @@ public final class ArchiveScheduler implements AutoCloseable {
             DefaultIntegrityService integrity) {
         this.gate = gate;
         this.history = history;
-        archiver = config.archiveDelay()
-                .map(delay -> new CaseArchiver(new TransactionRunner(engine), config.clock(), delay, integrity));
+        TransactionRunner transactions = new TransactionRunner(engine);
+        tasks = config.archiveDelay()
+                .map(delay -> List.<Runnable>of(
+                        new CaseArchiver(transactions, config.clock(), delay, integrity),
+                        new AccessLogPruner(
+                                transactions, config.clock(), config.retention().accessLogs(), integrity)))
+                .orElse(List.of());
         long interval = config.timers().leaderTasks().toMillis();
         executor.scheduleWithFixedDelay(this::runOnce, interval, interval, TimeUnit.MILLISECONDS);
     }
@@ -42,7 +47,7 @@ public final class ArchiveScheduler implements AutoCloseable {
         try {
             history.discardIfIdle();
             if (gate.isOpen()) {
-                archiver.ifPresent(CaseArchiver::run);
+                tasks.forEach(Runnable::run);
             }
         } catch (EngineException e) {
             LOG.info("Archiving will be retried: {}", e.toString());

@@ -14,7 +14,7 @@ import org.chancery.engine.LoginService.Outcome;
 import org.chancery.engine.LoginService.Report;
 import org.chancery.engine.persistence.Jdbc;
 
-/** Accesses the append-only table {@code CH_LOGIN} and {@code CH_FEDERATED_ACCOUNT}. */
+/** Accesses {@code CH_LOGIN} and {@code CH_FEDERATED_ACCOUNT}. */
 record LoginRepository(Connection connection, LoginCipher cipher) {
 
     boolean containsReport(String report) {

@@ -2,6 +2,7 @@ package org.chancery.engine.notification;
 
 import java.sql.Connection;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,11 @@ import org.chancery.ledger.SubjectKeyStore;
  * notification.
  */
 public record DefaultNotificationService(
-        TransactionRunner transactions, SubjectKeyStore keys, List<NotificationChannel> senders, InstantSource clock)
+        TransactionRunner transactions,
+        SubjectKeyStore keys,
+        List<NotificationChannel> senders,
+        InstantSource clock,
+        Duration retention)
         implements NotificationService {
 
     /** Maximum length of an e-mail address (RFC 5321 §4.5.3.1.3). */
@@ -45,19 +50,24 @@ public record DefaultNotificationService(
     @Override
     public List<CaseNotification> list(Actor actor, int limit) {
         return transactions.run(connection -> new NotificationRepository(connection)
-                .findByApplicant(actor.personId(), Math.clamp(limit, 1, MAX_RESULTS)));
+                .findByApplicant(actor.personId(), oldestListed(), Math.clamp(limit, 1, MAX_RESULTS)));
     }
 
     @Override
     public int unreadCount(Actor actor) {
-        return transactions.run(connection -> new NotificationRepository(connection).countUnread(actor.personId()));
+        return transactions.run(
+                connection -> new NotificationRepository(connection).countUnread(actor.personId(), oldestListed()));
+    }
+
+    private Instant oldestListed() {
+        return clock.instant().minus(retention);
     }
 
     @Override
     public void markRead(Actor actor, Set<String> ids) {
         runAs(actor, connection -> {
             NotificationRepository notifications = new NotificationRepository(connection);
-            List<CaseNotification> read = notifications.findUnread(actor.personId()).stream()
+            List<CaseNotification> read = notifications.findUnread(actor.personId(), oldestListed()).stream()
                     .filter(notification -> ids.contains(notification.id()))
                     .toList();
             read.forEach(notification -> notifications.markRead(notification, clock.instant()));

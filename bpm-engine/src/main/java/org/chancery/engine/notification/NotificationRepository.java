@@ -181,9 +181,12 @@ record NotificationRepository(Connection connection) {
                 .isPresent();
     }
 
-    List<CaseNotification> findByApplicant(String applicant, int limit) {
+    List<CaseNotification> findByApplicant(String applicant, Instant since, int limit) {
         return queryAllCases(
-                "n.APPLICANT_ = ? order by n.AT_ desc, n.CASE_NUMBER_ desc, n.NUMBER_ desc limit ?", applicant, limit);
+                "n.APPLICANT_ = ? and n.AT_ >= ? order by n.AT_ desc, n.CASE_NUMBER_ desc, n.NUMBER_ desc limit ?",
+                applicant,
+                since,
+                limit);
     }
 
     CaseNotification get(String caseNumber, int number) {
@@ -191,8 +194,9 @@ record NotificationRepository(Connection connection) {
                 .getFirst();
     }
 
-    List<CaseNotification> findUnread(String applicant) {
-        return queryAllCases("n.APPLICANT_ = ? and n.READ_AT_ is null order by n.CASE_NUMBER_", applicant);
+    List<CaseNotification> findUnread(String applicant, Instant since) {
+        return queryAllCases(
+                "n.APPLICANT_ = ? and n.AT_ >= ? and n.READ_AT_ is null order by n.CASE_NUMBER_", applicant, since);
     }
 
     private List<CaseNotification> queryAllCases(String condition, Object... values) {
@@ -201,13 +205,14 @@ record NotificationRepository(Connection connection) {
                         projection, SELECT + condition, new NotificationRepository(projection)::mapRow, values));
     }
 
-    int countUnread(String applicant) {
+    int countUnread(String applicant, Instant since) {
         return CaseArchive.of(connection)
                 .query(projection -> Jdbc.query(
                         projection,
-                        "select count(*) from CH_NOTIFICATION where APPLICANT_ = ? and READ_AT_ is null",
+                        "select count(*) from CH_NOTIFICATION where APPLICANT_ = ? and AT_ >= ? and READ_AT_ is null",
                         row -> row.getInt(1),
-                        applicant))
+                        applicant,
+                        since))
                 .getFirst();
     }
 

@@ -37,7 +37,12 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
         c.services()
                 .register(
                         NotificationService.class,
-                        new DefaultNotificationService(c.transactions(), c.keys(), channels, c.clock()),
+                        new DefaultNotificationService(
+                                c.transactions(),
+                                c.keys(),
+                                channels,
+                                c.clock(),
+                                c.config().retention().notifications()),
                         CrossShardNotificationService.class);
         c.leaderTasks().add(new MissedDeadlineNotifier(c.transactions(), c.clock()));
         for (NotificationChannel channel : channels) {

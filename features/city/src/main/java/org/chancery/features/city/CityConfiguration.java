@@ -43,6 +43,7 @@ class CityConfiguration {
                 .withNotificationPolicy(new NgsiService.NotificationPolicy(
                         city.notifyHosts(),
                         person -> accounts.findByPersonId(person).map(UserAccount::actor)))
+                .withRetention(city.retention())
                 .withZone(nodeProperties.zone());
         if (city.simulated()) {
             config = config.withSimulation(new SimulationSetup(city.seed(), city.sensors(), true, true));

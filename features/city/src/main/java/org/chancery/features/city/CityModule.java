@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.chancery.engine.Actor;
+import org.chancery.engine.archive.AccessLogTable;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
@@ -89,5 +90,10 @@ public final class CityModule implements ServiceExtension, ScenarioExtension, Al
         String key = UUID.randomUUID().toString();
         cases.open(Actor.TWIN, service, ScenarioValueCodec.toVariables(line.values()), key);
         run.driver().addCase(cases.findCaseNumber(Actor.TWIN, key).orElseThrow());
+    }
+
+    @Override
+    public List<AccessLogTable> accessLogTables() {
+        return List.of(new AccessLogTable("CH_TWIN_ACCESS"));
     }
 }

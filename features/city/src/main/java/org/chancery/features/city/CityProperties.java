@@ -1,5 +1,6 @@
 package org.chancery.features.city;
 
+import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -11,6 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param simulated whether a simulated town sends readings; for demos only
  * @param seed random seed of the simulation
  * @param sensors number of simulated devices, up to 100,000; at least 237 are created
+ * @param retention how long readings, faults and past states can be queried
  * @param notifyHosts allowed hosts for NGSI-LD subscription callbacks, each {@code host} or {@code host:port}
  */
 @ConfigurationProperties("chancery.city")
@@ -19,9 +21,13 @@ public record CityProperties(
         @DefaultValue("false") boolean simulated,
         @DefaultValue("1") long seed,
         @DefaultValue("2000") int sensors,
+        @DefaultValue("366d") Duration retention,
         @DefaultValue List<String> notifyHosts) {
 
     public CityProperties {
+        if (retention.toDays() < 1) {
+            throw new IllegalArgumentException("chancery.city.retention must be one day or more");
+        }
         if (sensors < 0 || sensors > 100_000) {
             throw new IllegalArgumentException("chancery.city.sensors must be between 0 and 100,000");
         }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +33,15 @@ record AccessLogRepository(Connection connection, LogKeys keys) {
 
     record Row(long number, Content content) {}
 
+    /** @param day the start of the entry's day, in epoch milliseconds */
+    private record Position(long number, long day) {
+
+        Position next(Instant now) {
+            return new Position(
+                    number + 1, Math.max(day, now.truncatedTo(ChronoUnit.DAYS).toEpochMilli()));
+        }
+    }
+
     /** @param document the text whose hash is in the record, and that the person gets in a proof */
     record Content(String document, String reader, String caseNumber, String item, String justification) {
 
@@ -56,8 +66,8 @@ record AccessLogRepository(Connection connection, LogKeys keys) {
     List<String> append(List<PendingEntry> entries, Instant now) {
         Map<LogId, AccessLog> logs =
                 keys.getOrCreate(entries.stream().map(PendingEntry::log).toList());
-        Map<LogId, Long> sizes = new HashMap<>();
-        logs.forEach((id, log) -> sizes.put(id, size(log)));
+        Map<LogId, Position> ends = new HashMap<>();
+        logs.forEach((id, log) -> ends.put(id, findEnd(log)));
         List<String> refused = entries.stream()
                 .filter(pending -> !hasConsents(pending, Optional.ofNullable(logs.get(pending.log())), now))
                 .map(pending -> pending.entry().id())
@@ -72,7 +82,7 @@ record AccessLogRepository(Connection connection, LogKeys keys) {
                             : pending.entry();
                     published.add(insert(
                             logs.get(pending.log()),
-                            sizes.merge(pending.log(), 1L, Long::sum),
+                            ends.compute(pending.log(), (id, end) -> end.next(now)),
                             entry,
                             pending.details()));
                 });
@@ -92,13 +102,14 @@ record AccessLogRepository(Connection connection, LogKeys keys) {
     }
 
     /** Returns what the record publishes about the entry. */
-    private Map<String, String> insert(AccessLog log, long number, TrackerEntry entry, Details details) {
+    private Map<String, String> insert(AccessLog log, Position position, TrackerEntry entry, Details details) {
+        long number = position.number();
         String document = EntryCodec.write(new Document(entry, EntryCodec.newId()));
         var content =
                 new Content(document, details.reader(), details.caseNumber(), details.item(), details.justification());
-        String sql = "insert into CH_ACCESS_ENTRY (LOG_, NUMBER_, CIPHERTEXT_) values (?, ?, ?)";
-        try (PreparedStatement insert =
-                Jdbc.prepare(connection, sql, log.name(), number, log.encrypt("entry " + number, content))) {
+        String sql = "insert into CH_ACCESS_ENTRY (LOG_, NUMBER_, AT_, CIPHERTEXT_) values (?, ?, ?, ?)";
+        try (PreparedStatement insert = Jdbc.prepare(
+                connection, sql, log.name(), number, position.day(), log.encrypt("entry " + number, content))) {
             insert.executeUpdate();
         } catch (SQLException e) {
             if (CONFLICTS.contains(String.valueOf(e.getSQLState()))) {
@@ -114,8 +125,13 @@ record AccessLogRepository(Connection connection, LogKeys keys) {
     }
 
     long size(AccessLog log) {
-        String sql = "select NUMBER_ from CH_ACCESS_ENTRY where LOG_ = ? order by LOG_ desc, NUMBER_ desc limit 1";
-        return Jdbc.first(connection, sql, row -> row.getLong(1), log.name()).orElse(0L);
+        return findEnd(log).number();
+    }
+
+    private Position findEnd(AccessLog log) {
+        String sql = "select NUMBER_, AT_ from CH_ACCESS_ENTRY where LOG_ = ? order by LOG_ desc, NUMBER_ desc limit 1";
+        return Jdbc.first(connection, sql, row -> new Position(row.getLong(1), row.getLong(2)), log.name())
+                .orElse(new Position(0, 0));
     }
 
     /** Returns a log's last entries, newest first. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.archive.AccessLogTable;
 import org.chancery.engine.model.DeploymentExtension;
 import org.chancery.engine.model.DeploymentExtension.Pack;
 import org.chancery.engine.module.ModuleContext;
@@ -68,5 +69,14 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
     @Override
     public List<String> messageBundles() {
         return List.of("org.chancery.features.access.messages");
+    }
+
+    /** The last entry of each log stays, because the next one continues its numbering. */
+    @Override
+    public List<AccessLogTable> accessLogTables() {
+        return List.of(new AccessLogTable(
+                "CH_ACCESS_ENTRY",
+                "exists (select 1 from CH_ACCESS_ENTRY later"
+                        + " where later.LOG_ = CH_ACCESS_ENTRY.LOG_ and later.NUMBER_ > CH_ACCESS_ENTRY.NUMBER_)"));
     }
 }

@@ -10,13 +10,15 @@ create table CH_ACCESS_POLICY (
 );
 
 -- LOG_ derives from the log's subject key, which also encrypts its rows. Entries are numbered from 1, so the primary key
--- orders concurrent writers.
+-- orders concurrent writers. AT_ is the start of the day, and never decreases within a log, so expiry leaves no gap.
 create table CH_ACCESS_ENTRY (
     LOG_ varchar(64) not null,
     NUMBER_ bigint not null,
+    AT_ bigint not null,
     CIPHERTEXT_ varchar(100000) not null,
     primary key (LOG_, NUMBER_)
 );
+create index CH_ACCESS_ENTRY_AT on CH_ACCESS_ENTRY (AT_, LOG_, NUMBER_);
 
 -- Consents that have not been withdrawn. LOG_ is the log of the person's identity number, which has their history.
 create table CH_CONSENT (

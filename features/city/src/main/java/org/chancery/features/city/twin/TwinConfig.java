@@ -2,6 +2,7 @@ package org.chancery.features.city.twin;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;
 
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param zone the office's time zone, used for the hours in rule tables
  * @param simulation empty for a real city
  * @param notificationPolicy the allowed recipients of NGSI-LD notifications
+ * @param retention how long readings, faults and past states can be queried
  */
 public record TwinConfig(
         Path directory,
@@ -20,7 +22,8 @@ public record TwinConfig(
         IngestConfig ingest,
         ZoneId zone,
         Optional<SimulationSetup> simulation,
-        NgsiService.NotificationPolicy notificationPolicy) {
+        NgsiService.NotificationPolicy notificationPolicy,
+        Duration retention) {
 
     public TwinConfig(Path directory, Clock clock) {
         this(
@@ -29,22 +32,27 @@ public record TwinConfig(
                 IngestConfig.DEFAULT,
                 ZoneId.of("Asia/Shanghai"),
                 Optional.empty(),
-                NgsiService.NotificationPolicy.NONE);
+                NgsiService.NotificationPolicy.NONE,
+                Duration.ofDays(366));
     }
 
     public TwinConfig withIngest(IngestConfig newIngest) {
-        return new TwinConfig(directory, clock, newIngest, zone, simulation, notificationPolicy);
+        return new TwinConfig(directory, clock, newIngest, zone, simulation, notificationPolicy, retention);
     }
 
     public TwinConfig withZone(ZoneId newZone) {
-        return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy);
+        return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy, retention);
     }
 
     public TwinConfig withSimulation(SimulationSetup setup) {
-        return new TwinConfig(directory, clock, ingest, zone, Optional.of(setup), notificationPolicy);
+        return new TwinConfig(directory, clock, ingest, zone, Optional.of(setup), notificationPolicy, retention);
     }
 
     public TwinConfig withNotificationPolicy(NgsiService.NotificationPolicy policy) {
-        return new TwinConfig(directory, clock, ingest, zone, simulation, policy);
+        return new TwinConfig(directory, clock, ingest, zone, simulation, policy, retention);
+    }
+
+    public TwinConfig withRetention(Duration period) {
+        return new TwinConfig(directory, clock, ingest, zone, simulation, notificationPolicy, period);
     }
 }

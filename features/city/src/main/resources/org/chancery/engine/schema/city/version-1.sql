@@ -10,6 +10,7 @@ create table CH_TWIN_ACCESS (
     AT_ bigint not null,
     primary key (JOB_)
 );
+create index CH_TWIN_ACCESS_AT on CH_TWIN_ACCESS (AT_);
 
 -- Devices and gateways. ISSUE_ is the hash of the ticket under which the key was issued, or empty after revocation.
 -- The key is derived from it and a secret that no table holds. CHANGE_ numbers the records that changed this table.

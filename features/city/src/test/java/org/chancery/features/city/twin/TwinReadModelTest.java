@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -234,6 +236,28 @@ class TwinReadModelTest {
             assertThat(twin.readModel().documents("shelf")).isEqualTo(Map.of("a", "second"));
             assertThat(twin.readModel().document("other", "c")).contains("");
             assertThat(twin.readModel().document("shelf", "b")).isEmpty();
+        });
+    }
+
+    @Test
+    void historyExpiresAndThePresentStays(@TempDir Path other) {
+        twin.close();
+        twin = TwinFixture.start(other, clock, 1);
+        twin.describe(List.of(LAMP));
+        List<SensorReading> readings = new ArrayList<>();
+        for (int day : new int[] {0, 100, 200, 500, 501}) {
+            clock.set(NOON.plus(Duration.ofDays(day)));
+            readings.add(power(day * 86_400, 0.1 + day, ReadingQuality.TRUSTED));
+            twin.append(readings.getLast());
+        }
+
+        assertBeforeAndAfterRestart(() -> {
+            assertThat(history()).isEqualTo(readings.subList(2, 5));
+            assertThat(twin.readModel().startTime()).contains(readings.get(2).at());
+            assertThat(twin.readModel().at(readings.get(1).at()).entities()).isEmpty();
+            assertThat(twin.readModel().at(readings.get(2).at()).reported(LAMP.id()))
+                    .containsValue(readings.get(2));
+            assertThat(twin.readModel().now().entities()).containsExactly(LAMP);
         });
     }
 }

@@ -76,6 +76,15 @@ final class ReadingRepository {
         openChunks.clear();
     }
 
+    /** Deletes the readings of this segment and of all earlier ones. */
+    void deleteUntil(long segment) {
+        if (database.queryFirst("select 1 from runs where chapter <= ? limit 1", row -> true, segment)
+                .isPresent()) {
+            List.of("runs", "spans", "strays")
+                    .forEach(table -> database.update("delete from " + table + " where chapter <= ?", segment));
+        }
+    }
+
     private Optional<Long> findSeriesId(SeriesKey series) {
         return database.queryFirst(
                 "select number from series where device = ? and attribute = ?",

@@ -186,6 +186,32 @@ public final class TwinHistoryStore implements AutoCloseable {
         database.commit();
     }
 
+    /**
+     * Deletes the readings, faults and past states of the segments that ended by this time. The last segment, commands
+     * and documents stay. Call it between segments.
+     */
+    public synchronized void deleteUntil(Instant cutoff) {
+        database.queryFirst(
+                        "select size from chapters where known > ? or size = (select max(size) from chapters)"
+                                + " order by size limit 1",
+                        row -> row.getLong(1),
+                        floorMillis(cutoff))
+                .flatMap(firstKept -> findSegment(firstKept - 1))
+                .ifPresent(expired -> {
+                    long end = expired.recordedAt().toEpochMilli();
+                    database.update("delete from entries where known <= ? and entry < ?", end, expired.size());
+                    database.update("delete from faults where at <= ? and entry < ?", end, expired.size());
+                    readings.deleteUntil(expired.size());
+                    // The first past state that remains starts from this segment's snapshots.
+                    database.update("delete from chapters where size < ?", expired.size());
+                    database.update(
+                            "delete from snapshots where number < ? and number <> ?",
+                            expired.valueSnapshot(),
+                            expired.entitySnapshot());
+                    database.commit();
+                });
+    }
+
     /** Finds the last segment that ended at or before this journal size. */
     public synchronized Optional<Segment> findSegment(long size) {
         return database.queryFirst(

@@ -1,6 +1,5 @@
 package org.chancery.features.city.twin.projection;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.history.TwinHistoryStore;
 import org.chancery.ledger.Leaf;
@@ -40,7 +40,7 @@ final class JournalApplier implements AutoCloseable {
     /** The number of entries read at once; each may be several megabytes. */
     private static final int READ_BATCH_SIZE = 16;
 
-    private final Path directory;
+    private final TwinConfig config;
     private final int segmentEvents;
     private final Supplier<Optional<Ledger>> ledgerLookup;
     private final Consumer<List<TwinEvent>> listener;
@@ -64,15 +64,15 @@ final class JournalApplier implements AutoCloseable {
 
     /** @param ledgerLookup polled until the ledger exists */
     JournalApplier(
-            Path directory,
+            TwinConfig config,
             int segmentEvents,
             Supplier<Optional<Ledger>> ledgerLookup,
             Consumer<List<TwinEvent>> listener) {
-        this.directory = directory;
+        this.config = config;
         this.segmentEvents = segmentEvents;
         this.ledgerLookup = ledgerLookup;
         this.listener = listener;
-        working = TwinProjection.open(directory, segmentEvents);
+        working = TwinProjection.open(config.directory(), segmentEvents);
         visible = working;
         thread = DaemonThreads.named("twin-replay").unstarted(this::run);
     }
@@ -161,8 +161,8 @@ final class JournalApplier implements AutoCloseable {
         working.fail(cause);
         working.history.close();
         working = cause instanceof TwinHistoryStore.CorruptedException damaged
-                ? TwinProjection.rebuild(directory, segmentEvents, damaged)
-                : TwinProjection.open(directory, segmentEvents);
+                ? TwinProjection.rebuild(config.directory(), segmentEvents, damaged)
+                : TwinProjection.open(config.directory(), segmentEvents);
     }
 
     private void applyNewEntries(Ledger journal) {
@@ -181,6 +181,7 @@ final class JournalApplier implements AutoCloseable {
                 publishIfCaughtUp(projection);
                 if (projection.isSegmentFull()) {
                     projection.commitSegment();
+                    projection.expire(config.clock().instant(), config.retention());
                 }
             }
         }

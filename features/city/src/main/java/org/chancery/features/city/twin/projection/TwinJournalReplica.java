@@ -88,8 +88,7 @@ public final class TwinJournalReplica implements TwinJournal, AutoCloseable {
         this.sideLedgers = sideLedgers;
         this.cipher = new HouseholdReadingCipher(keys);
         this.createLedger = createLedger;
-        applier = new JournalApplier(
-                config.directory(), tuning.segmentEvents(), this::findOrCreateLedger, this::notifyListeners);
+        applier = new JournalApplier(config, tuning.segmentEvents(), this::findOrCreateLedger, this::notifyListeners);
         writer = new JournalBatchWriter(this::leadership, this::isPersonal, config.clock(), tuning.minWriteInterval());
     }
 

@@ -1,6 +1,7 @@
 package org.chancery.features.city.twin.projection;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,6 +163,15 @@ final class TwinProjection {
             history.commitSegment(
                     new Segment(size, lastEntryId, recordedAt, entitySnapshot.orElseThrow(), valueSnapshot));
             segmentCost = 0;
+        }
+    }
+
+    /** Deletes old history. Call it between segments. A wrong clock here or on the leader alone deletes nothing early. */
+    void expire(Instant now, Duration retention) {
+        if (failure().isEmpty()) {
+            synchronized (pastStates) { // a past state in progress needs its snapshots
+                history.deleteUntil((now.isBefore(recordedAt) ? now : recordedAt).minus(retention));
+            }
         }
     }
 }
