@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineModules;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.gate.GateTransaction;
+import org.chancery.engine.module.AccessLogTable;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;

@@ -20,6 +20,8 @@ final class TaskIndexSegment {
 
     private record CachedFilter(List<Condition> conditions, TaskIndexSegment matches) {}
 
+    private record CachedSearch(String text, TaskIndexSegment matches) {}
+
     private record UrgencyPartition(long from, long until, Map<Urgency, TaskIndexSegment> segments) {}
 
     private final SegmentKey key;
@@ -29,6 +31,7 @@ final class TaskIndexSegment {
     private volatile String texts;
     private volatile Set<String> ids;
     private volatile CachedFilter lastFilter;
+    private volatile CachedSearch lastSearch;
     private volatile UrgencyPartition byUrgency;
 
     TaskIndexSegment(SegmentKey key, List<IndexedTask> tasks) {
@@ -117,6 +120,16 @@ final class TaskIndexSegment {
                             .map(TaskIndexSegment::toPredicate)
                             .reduce(indexed -> true, Predicate::and)));
             lastFilter = cached;
+        }
+        return cached.matches();
+    }
+
+    /** Caches the last result of a search in the public texts, for the same reason. */
+    TaskIndexSegment whereText(String text, Predicate<IndexedTask> predicate) {
+        CachedSearch cached = lastSearch;
+        if (cached == null || !cached.text().equals(text)) {
+            cached = new CachedSearch(text, where(predicate));
+            lastSearch = cached;
         }
         return cached.matches();
     }

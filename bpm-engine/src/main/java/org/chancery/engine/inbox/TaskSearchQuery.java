@@ -36,8 +36,11 @@ final class TaskSearchQuery {
             return segment;
         }
         blindIndex.index(segment);
-        return segment.mayContainText(normalized) || segment.containsToken(token)
-                ? segment.where(this::matches)
+        if (segment.containsToken(token)) {
+            return segment.where(this::matches); // never cached, because an erasure must take effect at once
+        }
+        return segment.mayContainText(normalized)
+                ? segment.whereText(normalized + "\n" + asId, this::matches)
                 : new TaskIndexSegment(segment.key(), List.of());
     }
 

@@ -2,7 +2,6 @@ package org.chancery.engine.module;
 
 import java.util.List;
 import org.chancery.engine.EngineModule;
-import org.chancery.engine.archive.AccessLogTable;
 
 /** A module that provides services or background tasks. */
 public interface ServiceExtension extends EngineModule {

@@ -1,4 +1,4 @@
-package org.chancery.engine.archive;
+package org.chancery.engine.module;
 
 /**
  * A table whose rows are deleted after the {@linkplain org.chancery.engine.RetentionSettings#accessLogs retention period
