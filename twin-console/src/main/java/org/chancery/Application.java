@@ -10,6 +10,7 @@ import com.vaadin.flow.theme.lumo.Lumo;
 import java.util.List;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.http.HttpLimitConfiguration;
+import org.chancery.processes.ShippedPacks;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -109,6 +110,7 @@ public class Application implements AppShellConfigurator {
             boolean logOnly = LogOnlyConfiguration.appliesTo(properties);
             if (!logOnly) {
                 EngineNode.preload(properties.database().kind() == ChanceryProperties.Database.Kind.POSTGRES);
+                Thread.ofPlatform().daemon().name("preload-packs").start(() -> ShippedPacks.available());
             }
             event.getSpringApplication()
                     .addPrimarySources(List.of(logOnly ? LogOnlyConfiguration.class : Application.class));

@@ -47,6 +47,7 @@ import org.chancery.rules.LegalClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -178,13 +179,19 @@ class NodeConfiguration {
     @Bean
     ShardedEngine engine(
             LedgerNode ledgerNode, EngineConfig config, DataDirectory dataDirectory, ChanceryProperties properties) {
-        EngineConfig named = config.withNodeId(nodeName(ledgerNode.ledger()));
+        EngineConfig named = config.withNodeId(nodeName(ledgerNode.ledger())).withBackgroundDeployment();
         EngineConfig signing = recordKey(dataDirectory.path(), named.nodeId(), properties.signatures())
                 .map(named::withRecordKey)
                 .orElse(named);
         ShardedEngine engine = ShardedEngine.start(signing, ledgerNode.ledger(), ledgerNode.subjectKeys());
         ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engine::newConformanceChecker);
         return engine;
+    }
+
+    /** Services are deployed while the other beans are created, and before the port opens. */
+    @Bean
+    SmartInitializingSingleton deploymentBarrier(ShardedEngine engine) {
+        return engine::awaitDeployment;
     }
 
     /** The engine closes the shards. */

@@ -31,6 +31,7 @@ import org.chancery.ledger.proof.NodeSigningKey;
  * @param filingsPerHour applications that one account may submit to each shard
  * @param archiveDelay the time after which an ended case leaves the database; empty if it and old access logs stay
  * @param retention how long access logs and notifications are served
+ * @param backgroundDeployment whether the start returns before the services are deployed
  */
 public record EngineConfig(
         String nodeId,
@@ -48,7 +49,8 @@ public record EngineConfig(
         TimerSettings timers,
         int filingsPerHour,
         Optional<Duration> archiveDelay,
-        RetentionSettings retention) {
+        RetentionSettings retention,
+        boolean backgroundDeployment) {
 
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 10_000;
 
@@ -82,7 +84,8 @@ public record EngineConfig(
                 TimerSettings.DEFAULT,
                 Integer.MAX_VALUE,
                 Optional.empty(),
-                RetentionSettings.DEFAULT);
+                RetentionSettings.DEFAULT,
+                false);
     }
 
     /** Returns a copy that signs its records with this key. */
@@ -140,6 +143,11 @@ public record EngineConfig(
         return with(copy -> copy.retention = periods);
     }
 
+    /** Returns a copy whose engine starts without waiting for {@link #services} to be deployed. */
+    public EngineConfig withBackgroundDeployment() {
+        return with(copy -> copy.backgroundDeployment = true);
+    }
+
     /** Returns the configuration for a shard's engine. Each additional shard has its own directory or schema. */
     public EngineConfig forShard(String name) {
         if (!name.matches(ShardRegistry.NAME_PATTERN)) {
@@ -178,7 +186,8 @@ public record EngineConfig(
                 copy.timers,
                 copy.filingsPerHour,
                 copy.archiveDelay,
-                copy.retention);
+                copy.retention,
+                copy.backgroundDeployment);
     }
 
     /** The settings that a copy can change. */
@@ -195,6 +204,7 @@ public record EngineConfig(
         int filingsPerHour = filingsPerHour();
         Optional<Duration> archiveDelay = archiveDelay();
         RetentionSettings retention = retention();
+        boolean backgroundDeployment = backgroundDeployment();
     }
 
     /** Returns the office's business calendar; empty if no service starts legal clocks. */

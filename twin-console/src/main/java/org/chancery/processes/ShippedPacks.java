@@ -36,13 +36,14 @@ public final class ShippedPacks {
     /** The files by directory name. */
     private static final SortedMap<String, ModelFiles> PACKS = readAll();
 
+    private static final List<ModelFiles> AVAILABLE =
+            PACKS.values().stream().filter(pack -> isAvailable(manifest(pack))).toList();
+
     private ShippedPacks() {}
 
     /** Returns the packs whose modules are installed, and whose needed services are available too. */
     public static List<ModelFiles> available() {
-        return PACKS.values().stream()
-                .filter(pack -> isAvailable(manifest(pack)))
-                .toList();
+        return AVAILABLE;
     }
 
     private static boolean isAvailable(PackManifest manifest) {

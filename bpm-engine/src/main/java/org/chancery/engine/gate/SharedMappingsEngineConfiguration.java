@@ -10,7 +10,6 @@ import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSessionFactory;
 import org.apache.ibatis.transaction.Transaction;
-import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.expression.DmnModel;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
@@ -47,18 +46,17 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
     }
 
     /**
-     * Parses the mappings on another thread, so that they are ready when the first engine is built.
+     * Parses the mappings, so that they are ready when the first engine is built.
      *
      * @param databaseType {@code h2} or {@code postgres}
      */
     public static void preload(String databaseType) {
-        DaemonThreads.named("sql-mappings").start(() -> {
-            SharedMappingsEngineConfiguration unused = new SharedMappingsEngineConfiguration();
-            unused.setDatabaseType(databaseType);
-            unused.setDataSource(new UnpooledDataSource());
-            unused.initTransactionFactory();
-            unused.initSqlSessionFactory();
-        });
+
+        SharedMappingsEngineConfiguration unused = new SharedMappingsEngineConfiguration();
+        unused.setDatabaseType(databaseType);
+        unused.setDataSource(new UnpooledDataSource());
+        unused.initTransactionFactory();
+        unused.initSqlSessionFactory();
     }
 
     @Override

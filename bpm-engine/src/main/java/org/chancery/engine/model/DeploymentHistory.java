@@ -121,8 +121,10 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
     public boolean wasDeployed(Connection connection, Map<String, byte[]> resources) {
         return Jdbc.query(
                         connection,
-                        "select ID_ from ACT_RE_DEPLOYMENT order by DEPLOY_TIME_ desc",
-                        row -> row.getString(1))
+                        "select d.ID_ from ACT_RE_DEPLOYMENT d join ACT_GE_BYTEARRAY f on f.DEPLOYMENT_ID_ = d.ID_"
+                                + " where f.NAME_ = ? order by d.DEPLOY_TIME_ desc",
+                        row -> row.getString(1),
+                        resources.keySet().stream().sorted().findFirst().orElse(""))
                 .stream()
                 .map(files::files)
                 .anyMatch(existing -> existing.keySet().equals(resources.keySet())

@@ -1,8 +1,5 @@
 package org.chancery.engine.model;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -222,15 +219,7 @@ public final class DeploymentResourceCache {
                 deploymentId,
                 id -> repository.getDeploymentResources(id).stream()
                         .collect(Collectors.toUnmodifiableMap(
-                                Resource::getName, file -> readResource(id, file), (first, last) -> last)));
-    }
-
-    private byte[] readResource(String deploymentId, Resource resource) {
-        try (InputStream stream = repository.getResourceAsStream(deploymentId, resource.getName())) {
-            return stream.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+                                Resource::getName, Resource::getBytes, (first, last) -> last)));
     }
 
     private static FormSchema parseForm(String text, Map<String, String> parties) {

@@ -19,6 +19,7 @@ import org.chancery.engine.AuditReport;
 import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.CommitTiming;
 import org.chancery.engine.ConformanceReport;
+import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.EngineConfig;
@@ -41,6 +42,7 @@ import org.chancery.engine.conformance.BpmnConformanceChecker;
 import org.chancery.engine.conformance.LocalCheckerRegistry;
 import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.documents.PrivateValueReader;
+import org.chancery.engine.expression.FeelExpression;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
@@ -96,6 +98,7 @@ public final class EngineNode implements Engine {
     private final DefaultIntegrityService integrity;
     private final HistoryQueryExecutor history;
     private final ArchiveScheduler archiving;
+    private final StartupDeployer deployer;
     private final LocalCheckerRegistry checkers = new LocalCheckerRegistry();
 
     private EngineNode(
@@ -142,13 +145,13 @@ public final class EngineNode implements Engine {
             EngineCacheInvalidator caches = new EngineCacheInvalidator(settings);
             gate.onRejection(caches::invalidateAll);
             gate.onCacheInvalidation(components.models()::clearCache);
-            StartupDeployer deployer = new StartupDeployer(() -> retry.get(() -> {
+            deployer = new StartupDeployer(() -> retry.get(() -> {
                 components.deployServices().run();
                 return true;
             }));
             boolean standby = isStandby(recovery.availability());
-            if (!standby) {
-                deployer.deployOnce();
+            if (!config.backgroundDeployment()) {
+                awaitDeployment();
             }
             recovery.attach(new LeaderLifecycle(
                     caches,
@@ -200,9 +203,14 @@ public final class EngineNode implements Engine {
         return start(config, ledger, keys, failpoints, ShardContext.standalone(config.clock()));
     }
 
-    /** Begins the slowest part of {@link #start} in the background. Optional. */
+    /** Begins the slow parts of {@link #start} that touch no data, in the background. Optional. */
     public static void preload(boolean postgres) {
-        SharedMappingsEngineConfiguration.preload(postgres ? "postgres" : "h2");
+        DaemonThreads.named("preload-mappings")
+                .start(() -> SharedMappingsEngineConfiguration.preload(postgres ? "postgres" : "h2"));
+        DaemonThreads.named("preload-schema").start(() -> {
+            new SchemaInstaller().expectedFingerprint();
+            FeelExpression.parse("if size > 1 and name != null then string length(name) else 0"); // loads the grammar
+        });
     }
 
     static EngineNode start(
@@ -250,6 +258,12 @@ public final class EngineNode implements Engine {
     /** Creates a conformance checker for a witness that runs without an engine. */
     public static ConformanceChecker newConformanceChecker(ConformanceCheckerFactory.ModelSource models) {
         return new BpmnConformanceChecker(models::findByHash);
+    }
+
+    void awaitDeployment() {
+        if (!isStandby(recovery.availability())) {
+            deployer.deployOnce();
+        }
     }
 
     private ProcessEngineConfigurationImpl buildProcessEngine(EngineConfig config, EngineBootstrap bootstrap) {

@@ -119,6 +119,14 @@ public final class ShardedEngine implements Engine {
         started.values().forEach(registrations.getLast());
     }
 
+    /**
+     * Waits for a {@linkplain EngineConfig#withBackgroundDeployment background deployment}, and repeats it on this thread
+     * if it failed. Returns at once on a standby.
+     */
+    public void awaitDeployment() {
+        main.awaitDeployment();
+    }
+
     public ShardRegistry shards() {
         return shards;
     }

@@ -102,18 +102,25 @@ public final class SchemaInstaller {
      * other node can read.
      */
     void requireExpectedSchema(Connection connection) throws SQLException {
-        if (!FINGERPRINTS.containsKey(ownTables)) {
-            try (HikariDataSource scratch = H2ConnectionPool.inMemory();
-                    Connection fresh = scratch.getConnection()) {
-                create(fresh);
-                FINGERPRINTS.put(ownTables, GatedSchema.load(fresh).fingerprint());
-            }
-        }
-        if (!Arrays.equals(
-                FINGERPRINTS.get(ownTables), GatedSchema.load(connection).fingerprint())) {
+        if (!Arrays.equals(expectedFingerprint(), GatedSchema.load(connection).fingerprint())) {
             throw new SQLException("its tables do not match this version of Chancery; use an empty"
                     + " database, which is rebuilt from the ledger");
         }
+    }
+
+    /** Returns the fingerprint of a new schema. The first call in a JVM creates one in memory. */
+    public byte[] expectedFingerprint() {
+        return FINGERPRINTS
+                .computeIfAbsent(ownTables, first -> {
+                    try (HikariDataSource scratch = H2ConnectionPool.inMemory();
+                            Connection fresh = scratch.getConnection()) {
+                        create(fresh);
+                        return GatedSchema.load(fresh).fingerprint();
+                    } catch (SQLException e) {
+                        throw new IllegalStateException("cannot create the schema in memory", e);
+                    }
+                })
+                .clone();
     }
 
     /** Returns every row as an insert image. */

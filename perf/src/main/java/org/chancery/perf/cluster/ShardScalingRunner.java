@@ -21,6 +21,14 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
      */
     private record Row(int shards, ThroughputStats stats, List<Double> busyPercent, List<Double> netCpuMillis) {}
 
+    /** Uses all shards, because only a node that leads one compiles the code for commands. */
+    void warmUp(int clients) throws IOException, InterruptedException {
+        new JitWarmUp(JitWarmUp.DEFAULT_MAX_DURATION, out)
+                .run(system, () -> workload(cluster.shards().size(), clients)
+                        .run(system, seconds, new ThroughputStats())
+                        .perSecond());
+    }
+
     /** @param clients maps the number of shards to the total number of clients */
     void compare(List<Integer> counts, IntFunction<Integer> clients) throws IOException, InterruptedException {
         double idleCpu = measureIdleCpu();
@@ -49,16 +57,21 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
         return (system.cpuSeconds() - before) / seconds;
     }
 
-    private void runBlock(Row row, int clients, double idleCpu) throws IOException, InterruptedException {
+    private ClientWorkload workload(int shards, int clients) throws IOException, InterruptedException {
         List<ClientWorkload.Assignment> assignments = new ArrayList<>();
         for (int client = 0; client < clients; client++) {
-            int shard = client % row.shards();
+            int shard = client % shards;
             assignments.add(new ClientWorkload.Assignment(
                     cluster.awaitLeader(cluster.shards().get(shard)), SyntheticDivisions.forShard(shard)));
         }
+        return new ClientWorkload(assignments);
+    }
+
+    private void runBlock(Row row, int clients, double idleCpu) throws IOException, InterruptedException {
+        ClientWorkload workload = workload(row.shards(), clients);
         SystemCpuTime before = SystemCpuTime.now();
         long start = System.nanoTime();
-        ThroughputStats.Block block = new ClientWorkload(assignments).run(system, seconds, row.stats());
+        ThroughputStats.Block block = workload.run(system, seconds, row.stats());
         double idleShare = 1 - (double) row.shards() / cluster.shards().size();
         double idleMillis = idleShare * idleCpu * (System.nanoTime() - start) / 1e6;
         row.stats().add(block);

@@ -43,15 +43,10 @@ public final class ShardsBench {
                 resources.open(() -> MultiProcessCluster.launch(directory, network, launcher::command));
         BenchTarget system = new BenchTarget("the cluster", cluster.sockets(), cluster.pids());
         int totalClients = counts.getLast() * clients;
-        new JitWarmUp(JitWarmUp.DEFAULT_MAX_DURATION, out)
-                .run(
-                        system,
-                        () -> new ClientWorkload(totalClients)
-                                .run(system, seconds, new ThroughputStats())
-                                .perSecond());
         new ShardGrowthProbe(cluster, system, out).run(counts);
 
         ShardScalingRunner runner = new ShardScalingRunner(cluster, system, seconds, rounds, out);
+        runner.warmUp(totalClients);
         out.printf("%nwithout delay, %d clients in total, blocks of %d s%n", totalClients, seconds);
         runner.compare(counts, count -> totalClients);
 
