@@ -41,6 +41,10 @@
       <artifactId>jagged-x25519</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
@@ -68,6 +72,7 @@
                 <include>org/chancery/ledger/verify/KeyChangeRecordFixture*.class</include>
                 <include>org/chancery/ledger/verify/FakeCosigner.class</include>
                 <include>org/chancery/ledger/PortAllocator.class</include>
+                <include>org/chancery/audit/witness/StoredCertificates.class</include>
                 <include>org/chancery/ledger/raft/backup/BackupKeyFixture.class</include>
                 <include>org/chancery/ledger/*LedgerContractTest.class</include>
                 <include>org/chancery/ledger/log/ReferenceMerkleTree.class</include>

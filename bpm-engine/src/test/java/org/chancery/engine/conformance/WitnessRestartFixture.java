@@ -3,7 +3,6 @@ package org.chancery.engine.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.witness.ConformanceAttestor;
 import org.chancery.audit.witness.ConformanceWitness;
+import org.chancery.audit.witness.StoredCertificates;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
@@ -184,15 +184,11 @@ final class WitnessRestartFixture {
         Result result() {
             attestor.attest(heads.getLast(), log); // the witness may have just restarted
             Map<String, Map<String, Object>> certificates = new TreeMap<>();
-            try (Stream<Path> all = Files.walk(witnessDirectory)) {
-                for (Path file : all.filter(Files::isRegularFile)
-                        .filter(file -> file.toString().contains("certificates"))
-                        .toList()) {
-                    CaseCertificateNote note = CaseCertificateNote.parse(Files.readString(file));
+            try {
+                for (String text : StoredCertificates.readAll(witnessDirectory)) {
+                    CaseCertificateNote note = CaseCertificateNote.parse(text);
                     certificates.put(note.caseName(), note.facts());
                 }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             } catch (MalformedTextException e) {
                 throw new AssertionError(e);
             }

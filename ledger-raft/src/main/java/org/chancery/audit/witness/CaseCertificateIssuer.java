@@ -6,8 +6,11 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.CaseStatement;
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Signs and stores one witness's case certificates. A newer certificate replaces the previous one, but an unchanged
  * statement is not signed again, so it keeps its original time. Lost certificates are reissued on a full replay.
  */
-final class CaseCertificateIssuer {
+final class CaseCertificateIssuer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseCertificateIssuer.class);
 
@@ -45,17 +48,25 @@ final class CaseCertificateIssuer {
     /** @throws LedgerException.Unavailable if a certificate cannot be stored; it is retried on the next call */
     void sign(List<CaseStatement> statements) {
         pending.addAll(statements);
-        while (!pending.isEmpty()) {
+        Map<String, CaseCertificateNote> issued = new LinkedHashMap<>();
+        for (CaseStatement statement : pending) {
             try {
-                listener.accept(issue(pending.getFirst()));
-                pending.removeFirst();
-            } catch (IOException e) {
-                throw new LedgerException.Unavailable("Cannot store a case certificate in " + store, e);
-            } catch (MalformedTextException e) {
+                Optional<CaseCertificateNote> latest =
+                        Optional.ofNullable(issued.get(statement.caseName())).or(() -> find(statement.caseName()));
+                issued.put(statement.caseName(), issue(statement, latest));
+            } catch (MalformedTextException e) { // a crafted record must not block the witness
                 LOG.error("The checker's statement about a case is malformed; the case stays uncertified", e);
-                pending.removeFirst(); // a crafted record must not block the witness
             }
         }
+        try {
+            if (!issued.isEmpty()) {
+                store.save(issued.values());
+            }
+        } catch (IOException e) {
+            throw new LedgerException.Unavailable("Cannot store a case certificate in " + store, e);
+        }
+        pending.clear();
+        issued.values().forEach(listener);
     }
 
     /** Returns whether all submitted statements are signed and stored. */
@@ -63,34 +74,36 @@ final class CaseCertificateIssuer {
         return pending.isEmpty();
     }
 
-    private CaseCertificateNote issue(CaseStatement statement) throws IOException, MalformedTextException {
-        Optional<CaseCertificateNote> stored =
-                find(statement.caseName()).filter(one -> one.hasSameFacts(statement.json()));
-        if (stored.isPresent()) {
-            return stored.get();
+    private CaseCertificateNote issue(CaseStatement statement, Optional<CaseCertificateNote> latest)
+            throws MalformedTextException {
+        if (latest.filter(one -> one.hasSameFacts(statement.json())).isPresent()) {
+            return latest.get();
         }
         String text = CaseCertificateNote.text(clock.instant().truncatedTo(ChronoUnit.MILLIS), statement.json());
         // parse it first, so that an unreadable certificate is never stored
-        CaseCertificateNote certificate =
-                CaseCertificateNote.parse(key.signNote(text).render());
-        store.save(certificate);
-        return certificate;
+        return CaseCertificateNote.parse(key.signNote(text).render());
     }
 
     /** Finds a case's latest certificate; empty if it is unreadable or signed by another key. */
     Optional<CaseCertificateNote> find(String caseName) {
-        return store.find(caseName).filter(stored -> stored.isSignedBy(key.verifierKey()));
+        return findByHash(CaseCertificateStore.hash(caseName));
     }
 
     /** Lists the case hashes in this bucket that the other store lacks. */
     List<String> missingFrom(int bucket, CaseCertificateStore others) {
+        Set<String> present = Set.copyOf(others.listHashes(bucket));
         return store.listHashes(bucket).stream()
-                .filter(hash -> !others.contains(hash))
+                .filter(hash -> !present.contains(hash))
                 .toList();
     }
 
     /** As {@link #find}, by the hash of the case's name. */
     Optional<CaseCertificateNote> findByHash(String hash) {
-        return store.findByHash(hash).filter(stored -> stored.isSignedBy(key.verifierKey()));
+        return store.findByHash(hash).filter(stored -> CertificateSignatures.isSignedBy(stored, key.verifierKey()));
+    }
+
+    @Override
+    public void close() {
+        store.close();
     }
 }

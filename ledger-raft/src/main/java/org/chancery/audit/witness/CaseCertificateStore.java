@@ -1,41 +1,52 @@
 package org.chancery.audit.witness;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.ledger.Sha256;
-import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSystemDiskIo;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteConfig;
 
 /**
- * Stores one witness's latest certificate for each case. Files are named by the hash of the pseudonym, which rules out
- * path traversal. Callers must verify the signature of anything they read.
+ * Stores one witness's latest certificate for each case, in a SQLite file. Callers must verify the signature of anything
+ * they read. Thread-safe. The file is opened on first use, also after {@link #close}, and is created by the first write.
  */
-final class CaseCertificateStore {
+final class CaseCertificateStore implements AutoCloseable {
 
-    /** Number of subdirectories, one per first byte of the hash. */
+    /** Number of buckets, one per first byte of the hash. */
     static final int BUCKETS = 256;
+
+    static final String FILE = "certificates.sqlite";
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseCertificateStore.class);
 
     private final Path directory;
-    private final DiskIo disk;
+    private final String table;
+    private Connection connection;
 
     CaseCertificateStore(Path directory) {
-        this.directory = directory;
-        this.disk = new FileSystemDiskIo(directory);
+        this(directory, "certificate");
     }
 
-    /** Returns a case's name in paths and URLs: the lower-case hex SHA-256 of its pseudonym. */
+    private CaseCertificateStore(Path directory, String table) {
+        this.directory = directory;
+        this.table = table;
+    }
+
+    /** Returns a case's name in URLs: the lower-case hex SHA-256 of its pseudonym. */
     static String hash(String caseName) {
         return Sha256.hex(caseName);
     }
@@ -45,60 +56,100 @@ final class CaseCertificateStore {
         return findByHash(hash(caseName));
     }
 
-    /** @param hash must be in the format of {@link #hash} */
+    /** @param hash in the format of {@link #hash} */
     Optional<CaseCertificateNote> findByHash(String hash) {
-        Path file = file(hash);
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
+        List<String> found = query("select note from " + table + " where hash = ?", hash);
         try {
-            return Optional.of(CaseCertificateNote.parse(Files.readString(file)))
-                    .filter(stored -> hash(stored.caseName()).equals(hash));
-        } catch (IOException | MalformedTextException e) {
+            return found.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(CaseCertificateNote.parse(found.getFirst()))
+                            .filter(stored -> hash(stored.caseName()).equals(hash));
+        } catch (MalformedTextException e) {
             return Optional.empty();
         }
     }
 
-    /** Lists the hashes that start with this byte; none if listing fails. */
+    /** Lists the hashes that start with this byte; none if the file is unreadable. */
     List<String> listHashes(int bucket) {
-        Path bucketDirectory = directory.resolve(HexFormat.of().toHexDigits((byte) bucket));
-        if (!Files.isDirectory(bucketDirectory)) {
-            return List.of();
+        return query(
+                "select hash from " + table + " where hash > ?1 and hash < ?1 || 'g'",
+                HexFormat.of().toHexDigits((byte) bucket));
+    }
+
+    /** Durably stores all certificates or none. Each replaces its case's previous one. */
+    synchronized void save(Collection<CaseCertificateNote> certificates) throws IOException {
+        try (PreparedStatement insert =
+                connect().prepareStatement("insert or replace into " + table + " values (?, ?)")) {
+            connection.setAutoCommit(false);
+            for (CaseCertificateNote certificate : certificates) {
+                insert.setString(1, hash(certificate.caseName()));
+                insert.setString(2, certificate.note().render());
+                insert.executeUpdate();
+            }
+            connection.setAutoCommit(true); // commits
+        } catch (SQLException e) {
+            close();
+            throw new IOException(e.getMessage(), e);
         }
-        try (Stream<Path> files = Files.list(bucketDirectory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches("[0-9a-f]{64}"))
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
-            LOG.warn("The certificates in {} cannot be listed: {}", bucketDirectory, e.toString());
-            return List.of();
+    }
+
+    /** Deletes the file, which works even on a full disk. Close the {@link #rejectedStore} first. */
+    synchronized void deleteAll() throws IOException {
+        close();
+        for (String suffix : List.of("", "-wal", "-shm")) {
+            Files.deleteIfExists(directory.resolve(FILE + suffix));
         }
     }
 
-    /** Returns whether a file exists for the hash, without reading it. */
-    boolean contains(String hash) {
-        return Files.exists(file(hash));
-    }
-
-    /** Durably stores a certificate, replacing the previous one. */
-    void save(CaseCertificateNote certificate) throws IOException {
-        Path file = file(hash(certificate.caseName()));
-        disk.createDirectories(file.getParent());
-        disk.writeText(file, certificate.note().render());
-    }
-
-    /** Deletes a certificate, which works even on a full disk. */
-    void delete(String caseName) throws IOException {
-        Files.deleteIfExists(file(hash(caseName)));
-    }
-
-    /** Returns the store for the same witness's rejected certificates. */
+    /** Returns the store for the same witness's rejected certificates. It shares the file, so it is never lost alone. */
     CaseCertificateStore rejectedStore() {
-        return new CaseCertificateStore(directory.resolve("refused"));
+        return new CaseCertificateStore(directory, "rejected");
     }
 
-    private Path file(String hash) {
-        return directory.resolve(hash.substring(0, 2)).resolve(hash);
+    private synchronized List<String> query(String sql, String parameter) {
+        List<String> values = new ArrayList<>();
+        if (connection == null && !Files.exists(directory.resolve(FILE))) {
+            return values;
+        }
+        try (PreparedStatement query = connect().prepareStatement(sql)) {
+            query.setString(1, parameter);
+            for (ResultSet rows = query.executeQuery(); rows.next(); ) {
+                values.add(rows.getString(1));
+            }
+        } catch (SQLException | IOException e) {
+            LOG.warn("The certificates in {} cannot be read: {}", directory, e.getMessage());
+            close();
+        }
+        return values;
+    }
+
+    private Connection connect() throws SQLException, IOException {
+        if (connection == null) {
+            new FileSystemDiskIo(directory).createDirectories(directory);
+            SQLiteConfig config = new SQLiteConfig();
+            config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+            config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
+            config.setGetGeneratedKeys(false);
+            connection = config.createConnection(
+                    "jdbc:sqlite:" + directory.resolve(FILE).toUri());
+            try (PreparedStatement create = connection.prepareStatement(
+                    "create table if not exists " + table + " (hash text primary key, note text not null)")) {
+                create.execute();
+            }
+        }
+        return connection;
+    }
+
+    @Override
+    public synchronized void close() {
+        try {
+            if (connection != null) {
+                connection.close();
+            }
+        } catch (SQLException e) {
+            LOG.warn("The certificates in {} cannot be closed: {}", directory, e.getMessage());
+        }
+        connection = null;
     }
 
     @Override

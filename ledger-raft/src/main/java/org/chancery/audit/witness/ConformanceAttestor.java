@@ -249,6 +249,7 @@ public final class ConformanceAttestor implements AutoCloseable {
         save();
         session.ifPresent(ConformanceSession::close);
         session = Optional.empty();
+        certificates.close();
     }
 
     private void saveStatement() {

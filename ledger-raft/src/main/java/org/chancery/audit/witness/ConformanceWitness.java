@@ -84,9 +84,15 @@ public final class ConformanceWitness implements WitnessExtension.Attestor {
      * @param caseHash the same hash of the case's pseudonym
      */
     private Optional<CaseCertificateNote> certificateByHash(String log, String caseHash) {
-        return witness.findOrigin(log)
-                .flatMap(origin -> new CaseCertificateStore(certificateDirectory(origin)).findByHash(caseHash))
-                .filter(stored -> stored.isSignedBy(key.verifierKey()));
+        return witness.findOrigin(log).flatMap(origin -> {
+            ConformanceAttestor attestor = attestors.get(origin);
+            if (attestor != null) {
+                return attestor.certificates().findByHash(caseHash);
+            }
+            try (CaseCertificateIssuer stored = new CaseCertificateIssuer(certificateDirectory(origin), key, clock)) {
+                return stored.findByHash(caseHash);
+            }
+        });
     }
 
     /** Returns its latest conformance statement for the log, if any. */

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * are persisted too, because they retract the accepted one. Stored certificates are trusted only after signature
  * verification. Thread-safe, but {@link #poll} must be called by one thread.
  */
-final class RemoteCertificateCache {
+final class RemoteCertificateCache implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RemoteCertificateCache.class);
 
@@ -176,12 +176,17 @@ final class RemoteCertificateCache {
         backfill();
         long deadline = System.nanoTime() + ROUND_TIMEOUT.toNanos();
         int requests = 0;
-        for (PendingFetch one : nextDue(statement.head().size())) {
+        List<PendingFetch> due = nextDue(statement.head().size());
+        fetcher.prefetch(due.stream()
+                .limit(REQUESTS_PER_ROUND)
+                .map(PendingFetch::caseName)
+                .toList());
+        for (PendingFetch one : due) {
             if (System.nanoTime() > deadline || requests == REQUESTS_PER_ROUND) {
                 return;
             }
             Optional<CaseCertificateNote> known =
-                    accepted.find(one.caseName).filter(stored -> keys.stream().anyMatch(stored::isSignedBy));
+                    accepted.find(one.caseName).filter(stored -> CertificateSignatures.isSignedByAny(stored, keys));
             if (!one.viewed
                     && one.attempts == 0
                     && known.filter(stored -> isSufficient(stored, one) && !isRetracted(stored, keys))
@@ -208,7 +213,7 @@ final class RemoteCertificateCache {
 
     private boolean isRetracted(CaseCertificateNote stored, List<VerifierKey> keys) {
         return rejected.find(stored.caseName())
-                .filter(one -> one.at().isAfter(stored.at()) && keys.stream().anyMatch(one::isSignedBy))
+                .filter(one -> one.at().isAfter(stored.at()) && CertificateSignatures.isSignedByAny(one, keys))
                 .isPresent();
     }
 
@@ -261,27 +266,31 @@ final class RemoteCertificateCache {
     /** Stores a certificate, reporting a full disk as a local problem rather than the witness's. */
     private void store(CaseCertificateNote certificate) throws RemoteWitnessException {
         try {
-            accepted.save(certificate);
+            accepted.save(List.of(certificate));
         } catch (IOException e) {
             throw new RemoteWitnessException(
                     "its certificate cannot be stored locally in " + accepted + ": " + e.getMessage());
         }
     }
 
-    /** If a rejected certificate cannot be stored, deletes the one it retracts, so that it is fetched again. */
+    /** If a rejected certificate cannot be stored, deletes all, including the one it retracts, to fetch them again. */
     private void storeRejected(CaseCertificateNote certificate, List<VerifierKey> keys) throws IOException {
         if (isRetracted(certificate, keys)) {
             return; // superseded by a newer rejected certificate
         }
         try {
-            rejected.save(certificate);
+            rejected.save(List.of(certificate));
         } catch (IOException e) {
             LOG.error(
                     "Cannot store the certificate of {} for case {}",
                     witness.key().name(),
                     certificate.caseName(),
                     e);
-            accepted.delete(certificate.caseName());
+            synchronized (rejected) {
+                rejected.close();
+                accepted.deleteAll();
+            }
+            nextBucket = 0;
         }
     }
 
@@ -306,5 +315,11 @@ final class RemoteCertificateCache {
         } else if (same) {
             pending.put(one.caseName, one.withBackoff(round));
         }
+    }
+
+    @Override
+    public void close() {
+        accepted.close();
+        rejected.close();
     }
 }

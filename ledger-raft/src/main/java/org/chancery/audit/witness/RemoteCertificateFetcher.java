@@ -3,6 +3,7 @@ package org.chancery.audit.witness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceStatement;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.BoundedHttpClient;
@@ -21,6 +23,7 @@ import org.chancery.ledger.witness.WitnessResources;
 /**
  * Fetches one case's certificate from a remote witness. It is accepted only if it is signed with the trusted key,
  * matches this log's history, refers to this case's entries and agrees with the witness's own conformance statement.
+ * Not thread-safe.
  */
 final class RemoteCertificateFetcher {
 
@@ -29,10 +32,24 @@ final class RemoteCertificateFetcher {
 
     private final String origin;
     private final RemoteWitnessClient witness;
+    private Map<String, byte[]> prefetched = new HashMap<>();
+
+    /** The last head that was found in this log's history. Certificates of one batch share theirs. */
+    private TreeHead knownPrefix = TreeHead.EMPTY;
 
     RemoteCertificateFetcher(String origin, RemoteWitnessClient witness) {
         this.origin = origin;
         this.witness = witness;
+    }
+
+    /** Requests these cases' certificates at once, if the witness supports that. Replaces any earlier responses. */
+    void prefetch(List<String> caseNames) {
+        prefetched =
+                new HashMap<>(witness.readAll(caseNames.stream().map(this::path).toList(), MAX_BYTES));
+    }
+
+    private String path(String caseName) {
+        return WitnessResources.pathFor(origin, "/certificates/" + CaseCertificateStore.hash(caseName));
     }
 
     /**
@@ -56,8 +73,7 @@ final class RemoteCertificateFetcher {
             ConformanceStatement statement,
             PublishedLog published)
             throws RemoteWitnessException, IOException {
-        Optional<byte[]> response =
-                find(WitnessResources.pathFor(origin, "/certificates/" + CaseCertificateStore.hash(caseName)));
+        Optional<byte[]> response = find(path(caseName));
         if (response.isEmpty()) {
             return Optional.empty();
         }
@@ -77,14 +93,17 @@ final class RemoteCertificateFetcher {
         return Optional.of(certificate);
     }
 
-    private static void validate(
+    private void validate(
             CaseCertificateNote certificate,
             long last,
             Optional<CaseRange> localRange,
             ConformanceStatement statement,
             PublishedLog published)
             throws RemoteWitnessException {
-        published.requirePrefix(certificate.head());
+        if (!certificate.head().equals(knownPrefix)) {
+            published.requirePrefix(certificate.head());
+            knownPrefix = certificate.head();
+        }
         requireEntries(certificate, published.log());
         if (localRange.isPresent()) {
             localRange.get().requireSame(certificate);
@@ -101,7 +120,7 @@ final class RemoteCertificateFetcher {
     /** Treats an unusable response as a failure of this case only. */
     private Optional<byte[]> find(String path) throws RemoteWitnessException, IOException {
         try {
-            return witness.read(path, MAX_BYTES);
+            return prefetched.containsKey(path) ? Optional.of(prefetched.remove(path)) : witness.read(path, MAX_BYTES);
         } catch (BoundedHttpClient.BadResponseException e) {
             throw new RemoteWitnessException("its certificate cannot be fetched: " + e.getMessage());
         }
@@ -121,7 +140,7 @@ final class RemoteCertificateFetcher {
 
     private static void requireSignedBy(List<VerifierKey> keys, CaseCertificateNote certificate)
             throws RemoteWitnessException {
-        if (keys.stream().noneMatch(certificate::isSignedBy)) {
+        if (!CertificateSignatures.isSignedByAny(certificate, keys)) {
             boolean claimed = certificate.note().signatures().stream()
                     .anyMatch(line -> keys.stream().anyMatch(key -> key.matches(line)));
             throw new RemoteWitnessException(

@@ -300,5 +300,6 @@ final class RemoteConformancePoller implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        certificates.values().forEach(RemoteCertificateCache::close);
     }
 }

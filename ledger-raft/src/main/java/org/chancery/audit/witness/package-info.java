@@ -3,7 +3,7 @@
  *
  * <pre>
  * logs/…/lawfulness, .findings          its last conformance statement and findings
- * logs/…/certificates/                  its certificates of ended cases
+ * logs/…/certificates/                  its certificates of ended cases, in a SQLite file
  * logs/…/judge/memory, records-N        the signed checker state; without it the log is replayed
  * </pre>
  */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A strict JSON (RFC 8259) parser that matches {@code json.js} in browsers. It rejects duplicate keys and lone
@@ -12,6 +13,8 @@ import java.util.Optional;
  * {@link Number}s and booleans.
  */
 public final class StrictJson {
+
+    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
     /** Deeper nesting than any record has. */
     private static final int MAX_DEPTH = 32;
@@ -172,7 +175,7 @@ public final class StrictJson {
             position++;
         }
         String literal = text.substring(from, position);
-        if (!literal.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
+        if (!NUMBER.matcher(literal).matches()) {
             throw new SyntaxException(from);
         }
         return new Number(literal);

@@ -4,9 +4,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.TreeHead;
@@ -25,6 +32,15 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
 
     private static final String TOPIC = "add-checkpoint";
     private static final String FILE_TOPIC = "witness-file";
+    private static final String FILES_TOPIC = "witness-files";
+    private static final int MAX_FILES = 200;
+
+    /** A larger file is left out of a batch, so that the batch fits into a message. */
+    private static final int MAX_BATCHED_CHARS = 4_096;
+
+    /** Separates the paths of a batch, and its files. Signed notes contain no control character but line feeds. */
+    private static final String SEPARATOR = "\0";
+
     private static final String NOT_FOUND = "404\n";
     private static final String OK = "200\n";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -46,6 +62,21 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
                         .map(OK::concat)
                         .orElse(NOT_FOUND)
                         .getBytes(StandardCharsets.UTF_8));
+        messaging.registerHandler(
+                FILES_TOPIC,
+                paths -> join(split(paths)
+                        .limit(MAX_FILES)
+                        .map(path -> files.read(path)
+                                .filter(file -> file.length() <= MAX_BATCHED_CHARS)
+                                .orElse(""))));
+    }
+
+    private static byte[] join(Stream<String> texts) {
+        return texts.collect(Collectors.joining(SEPARATOR)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static Stream<String> split(byte[] batch) {
+        return Stream.of(new String(batch, StandardCharsets.UTF_8).split(SEPARATOR));
     }
 
     /**
@@ -118,6 +149,23 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
             throw new BoundedHttpClient.BadResponseException("the witness of " + member + " sent an invalid response");
         }
         return Optional.of(Arrays.copyOfRange(response, OK.length(), response.length));
+    }
+
+    @Override
+    public Map<String, byte[]> readAll(List<String> paths, int maxBytes) {
+        Map<String, byte[]> found = new HashMap<>();
+        try {
+            Iterator<String> files = paths.size() < 2
+                    ? Collections.emptyIterator()
+                    : split(messaging.request(member, FILES_TOPIC, join(paths.stream()), TIMEOUT))
+                            .iterator();
+            paths.forEach(
+                    path -> found.put(path, (files.hasNext() ? files.next() : "").getBytes(StandardCharsets.UTF_8)));
+        } catch (LedgerException.Unavailable e) {
+            return Map.of(); // the next read reports it
+        }
+        found.values().removeIf(file -> file.length == 0 || file.length > maxBytes);
+        return found;
     }
 
     private byte[] requestFile(String path) throws IOException {

@@ -294,6 +294,24 @@ class ConformanceAttestorTest {
     }
 
     @Test
+    void damagedCertificateFileStopsTheWitnessUntilItIsDeleted() throws Exception {
+        Path file = Files.createDirectory(temp.resolve("certificates")).resolve(CaseCertificateStore.FILE);
+        Files.writeString(file, "not a database ".repeat(100));
+        CaseEndingChecker ending = new CaseEndingChecker();
+        attestor = open(() -> ending);
+        TreeHead one = append("a");
+        ending.addStatement("followed", one);
+
+        assertThatThrownBy(() -> attestor.attest(one, log)).hasMessageContaining("Cannot store a case certificate in");
+        assertThat(attestor.certificates().find("../../case")).isEmpty();
+
+        Files.delete(file);
+        ending.addStatement("followed", one);
+        attestor.attest(one, log);
+        assertThat(attestor.certificates().find("../../case")).isPresent();
+    }
+
+    @Test
     void certifiesACaseOncePerVerdict() throws Exception {
         CaseEndingChecker ending = new CaseEndingChecker();
         Path storage = temp.resolve("certificates");
@@ -304,9 +322,7 @@ class ConformanceAttestorTest {
         CaseCertificateNote first = attestor.certificates().find("../../case").orElseThrow();
         assertThat(first.isSignedBy(attestor.verifierKey())).isTrue();
         assertThat(first.head()).isEqualTo(one);
-        try (var all = Files.walk(storage)) {
-            assertThat(all.filter(Files::isRegularFile)).hasSize(1);
-        }
+        assertThat(StoredCertificates.readAll(storage)).hasSize(1);
 
         ConformanceAttestor again = open(() -> ending);
         TreeHead two = append("b");
@@ -321,10 +337,7 @@ class ConformanceAttestorTest {
         again.attest(three, log);
         assertThat(again.certificates().find("../../case").orElseThrow().head()).isEqualTo(three);
 
-        try (var all = Files.walk(storage)) {
-            Path file = all.filter(Files::isRegularFile).findFirst().orElseThrow();
-            Files.writeString(file, Files.readString(file).replace("deviated", "followed"));
-        }
+        StoredCertificates.replace(storage, "deviated", "followed");
         assertThat(again.certificates().find("../../case"))
                 .as("altered on the disk")
                 .isEmpty();

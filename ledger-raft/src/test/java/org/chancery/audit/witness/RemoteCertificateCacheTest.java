@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.conformance.ConformanceStatement;
@@ -136,10 +135,7 @@ class RemoteCertificateCacheTest {
         try (ConformanceCollector node = startNode()) {
             assertThat(node.certificationStatus("c", 0).isCertified()).isTrue();
         }
-        try (Stream<Path> stored = Files.walk(temp.resolve("kept"))) {
-            Path file = stored.filter(Files::isRegularFile).findFirst().orElseThrow();
-            Files.writeString(file, Files.readString(file).replace("\"steps\":3", "\"steps\":4"));
-        }
+        StoredCertificates.replace(temp.resolve("kept"), "\"steps\":3", "\"steps\":4");
         server = WitnessServer.start(court.witness, new InetSocketAddress("127.0.0.1", port));
         try (ConformanceCollector node = startNode()) {
             assertThat(node.certificationStatus("c", 0).isCertified())

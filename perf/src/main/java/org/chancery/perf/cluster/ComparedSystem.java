@@ -94,7 +94,7 @@ record ComparedSystem(BenchTarget target, Path data, Optional<PostgresServer> po
         if (postgres.isPresent()) {
             return Long.parseLong(postgres.get().query("select pg_database_size(current_database())"));
         }
-        return Stream.of("engine", "voter-1", "witness-1")
+        return Stream.of("engine", "voter-1", "witness-1", "other-certificates")
                 .map(data::resolve)
                 .mapToLong(ComparedSystem::size)
                 .sum();

@@ -24,9 +24,11 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
     /** Uses all shards, because only a node that leads one compiles the code for commands. */
     void warmUp(int clients) throws IOException, InterruptedException {
         new JitWarmUp(JitWarmUp.DEFAULT_MAX_DURATION, out)
-                .run(system, () -> workload(cluster.shards().size(), clients)
-                        .run(system, seconds, new ThroughputStats())
-                        .perSecond());
+                .run(
+                        system,
+                        () -> workload(cluster.shards().size(), clients)
+                                .run(system, seconds, new ThroughputStats())
+                                .perSecond());
     }
 
     /** @param clients maps the number of shards to the total number of clients */
