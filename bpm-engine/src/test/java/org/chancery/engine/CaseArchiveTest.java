@@ -22,6 +22,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -43,6 +44,7 @@ import org.chancery.engine.gate.CommitFailpoints.Step;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.CaseTable;
+import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
@@ -172,8 +174,7 @@ class CaseArchiveTest {
     void transactionThatChangesSomethingElseLeavesTheCaseArchived() throws Exception {
         String number = archivedCase("a");
 
-        new TransactionRunner(
-                        (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration())
+        transactions()
                 .run(connection -> new RegisterRepository(connection)
                         .putIfAbsent(
                                 "titles",
@@ -218,6 +219,79 @@ class CaseArchiveTest {
                         .findings())
                 .noneMatch(finding -> finding.toString().matches("(?s).*(archived|legal-hold|erasure).*"));
         assertIntact();
+    }
+
+    @Test
+    void legalHoldIsFoundWithoutTheProjection() throws Exception {
+        String first = archivedCase("a");
+        engine.erasures().placeLegalHold(OFFICER, archivedCase("b"), HoldReason.LITIGATION);
+        engine.runBackgroundTasks();
+        engine.erasures().placeLegalHold(OFFICER, first, HoldReason.LITIGATION); // returns it to the database
+        engine.erasures().releaseLegalHold(OFFICER, first);
+        listCases();
+
+        editProjection("delete from ARCHIVED_CASE");
+
+        assertThat(engine.erasures().holds(OFFICER, first, FOUNDER.personId()))
+                .anyMatch(hold -> hold.kind() == ErasureService.HoldKind.LEGAL_HOLD);
+    }
+
+    @Test
+    void legalHoldIsRefusedWhileAConfirmedErasureIsUnfinished() throws Exception {
+        String first = archivedCase("a");
+        String second = archivedCase("b");
+        String request = engine.erasures().request(OFFICER, first, FOUNDER.personId(), LegalBasis.COURT_ORDER, true);
+        transactions()
+                .execute(
+                        SECOND_OFFICER,
+                        connection -> new ErasureRepository(connection)
+                                .markDecided(
+                                        request,
+                                        ErasureService.State.CONFIRMED,
+                                        SECOND_OFFICER.personId(),
+                                        Instant.now(),
+                                        Set.of()));
+
+        assertThatThrownBy(() -> engine.erasures().placeLegalHold(OFFICER, second, HoldReason.LITIGATION))
+                .hasMessageContaining("erasure.hold-too-late");
+    }
+
+    @Test
+    void editedPointerToAnEarlierVersionLosesNoChange() throws Exception {
+        String number = archivedCase("a");
+        long firstArchive = node.ledger.head().size() - 1;
+        notifications()
+                .markRead(
+                        FOUNDER,
+                        Set.of(notifications().list(FOUNDER, 1).getFirst().id()));
+        engine.runBackgroundTasks();
+        listCases();
+        stop();
+        editProjection("update ARCHIVED_CASE set LEAF_ = " + firstArchive);
+        // makes the check slow enough for the change to come first
+        editProjection("with recursive n(i) as (select 1000 union all select i + 1 from n where i < 400000)"
+                + " insert into HISTORY_LEAF select i, 'x' from n");
+        start();
+
+        new RetryingClient(LicenceNodeFixture.TIMEOUT)
+                .run(() -> engine.erasures().placeLegalHold(OFFICER, number, HoldReason.AUDIT));
+
+        assertThat(count("CH_NOTIFICATION where READ_AT_ is not null")).isOne();
+    }
+
+    @Test
+    void projectionIsRebuiltIfItsSchemaIsEdited() throws Exception {
+        archivedCase("a");
+        List<Summary> cases = listCases();
+        stop();
+        try (Connection sqlite = DriverManager.getConnection("jdbc:sqlite:" + projection())) {
+            for (String change : List.of("TITLE_ to X_", "SERVICE_ to TITLE_", "X_ to SERVICE_")) {
+                Jdbc.update(sqlite, "alter table CH_CASE rename column " + change);
+            }
+        }
+        start();
+
+        assertThat(listCases()).isEqualTo(cases);
     }
 
     @ParameterizedTest
@@ -422,5 +496,10 @@ class CaseArchiveTest {
 
     private NotificationService notifications() {
         return engine.service(NotificationService.class);
+    }
+
+    private TransactionRunner transactions() {
+        return new TransactionRunner(
+                (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration());
     }
 }

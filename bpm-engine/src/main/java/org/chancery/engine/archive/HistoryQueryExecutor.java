@@ -188,7 +188,7 @@ public final class HistoryQueryExecutor implements CommandExecutor, AutoCloseabl
 
     private void removeChanged() {
         long applied = gate.appliedLeaves().watermark();
-        projected("select distinct ROOT_ID_ from HISTORY_LEAF where LEAF_ >= ?", currentTo)
+        Set.copyOf(projected("select ROOT_ID_ from HISTORY_LEAF where LEAF_ >= ?", currentTo))
                 .forEach(cache::remove);
         currentTo = applied;
     }

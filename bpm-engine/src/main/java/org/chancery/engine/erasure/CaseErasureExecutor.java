@@ -60,7 +60,7 @@ public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
     private void recordErased(Erasure known, SubjectKeyStore.PurgeResult purge) {
         transactions.run(connection -> {
             ErasureRepository erasures = new ErasureRepository(connection);
-            erasures.lockCase(known.caseNumber());
+            new CaseRepository(connection).lock(known.caseNumber());
             Erasure erasure = erasures.findById(known.id()).orElseThrow();
             if (isRecorded(erasure, purge)) {
                 return erasure;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.AlreadyDone;
@@ -26,6 +27,7 @@ import org.chancery.engine.documents.DocumentErasurePreview;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.CaseRepository;
@@ -89,7 +91,9 @@ public final class DefaultErasureService implements ErasureService {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
             requireCanRequest(connection, actor, caseEntity, personId);
             return holds.findHolds(
-                    connection, ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId));
+                    connection,
+                    ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId),
+                    personId);
         });
     }
 
@@ -112,7 +116,7 @@ public final class DefaultErasureService implements ErasureService {
             CaseEntity caseEntity = requireCase(connection, caseNumber);
             requireCanRequest(connection, actor, caseEntity, personId);
             ErasureRepository erasures = new ErasureRepository(connection);
-            erasures.lockCase(caseNumber);
+            new CaseRepository(connection).lock(caseNumber);
             CaseDataSubjects subjects = subjects(connection, caseEntity);
             subjects.require(personId);
             if (subjects.isErased(personId)) {
@@ -156,7 +160,7 @@ public final class DefaultErasureService implements ErasureService {
             LegalBasis legalBasis,
             boolean overrideHolds) {
         List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, person);
-        List<Hold> current = holds.findHolds(connection, affected);
+        List<Hold> current = holds.findHolds(connection, affected, person);
         holds.requireValidBasis(legalBasis, affected, current);
         if (!actor.hasRole(Role.DATA_OFFICER)
                 || new PartyRepository(connection)
@@ -186,6 +190,7 @@ public final class DefaultErasureService implements ErasureService {
     @Override
     public Erasure confirm(Actor actor, String erasureId) {
         transactions.execute(actor, connection -> {
+            CaseArchive.of(connection).requireVerified();
             Erasure erasure = lockUndecided(connection, erasureId);
             CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
             APPROVAL.requireSecondPerson(actor, erasure.requestedBy());
@@ -194,7 +199,7 @@ public final class DefaultErasureService implements ErasureService {
             subjects.require(erasure.person());
             List<CaseEntity> affected =
                     ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, erasure.person());
-            List<Hold> current = holds.findHolds(connection, affected);
+            List<Hold> current = holds.findHolds(connection, affected, erasure.person());
             holds.requireValidBasis(erasure.legalBasis(), affected, current);
             ErasureHoldPolicy.requireOverridden(current, ErasureHoldPolicy.overriddenBy(erasure, affected));
             Set<String> resolved = subjects.keysToErase(erasure.person());
@@ -214,8 +219,22 @@ public final class DefaultErasureService implements ErasureService {
             if (table.find(caseNumber).isPresent()) {
                 throw new AlreadyDone("erasure.hold-placed", Map.of());
             }
-            table.insert(caseNumber, new LegalHold(reason, actor.personId(), clock.instant()));
+            CaseEntity held = requireCase(table.connection(), caseNumber);
+            requireNoConfirmedErasure(table.connection(), held);
+            table.insert(held, new LegalHold(reason, actor.personId(), clock.instant()));
         });
+    }
+
+    /** A confirmed erasure will be executed regardless. The lock makes a concurrent confirmation see the hold. */
+    private static void requireNoConfirmedErasure(Connection connection, CaseEntity held) {
+        ErasureRepository erasures = new ErasureRepository(connection);
+        if (Stream.concat(
+                        erasures.lockOpen(held.applicant()).stream(),
+                        erasures.findUnfinished().stream()
+                                .filter(erasure -> erasure.caseNumber().equals(held.number())))
+                .anyMatch(erasure -> erasure.state() == State.CONFIRMED)) {
+            throw new NotPermitted("erasure.hold-too-late", Map.of());
+        }
     }
 
     @Override
@@ -276,7 +295,7 @@ public final class DefaultErasureService implements ErasureService {
     private static Erasure lockUndecided(Connection connection, String id) {
         ErasureRepository erasures = new ErasureRepository(connection);
         Erasure found = erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id));
-        erasures.lockCase(found.caseNumber());
+        new CaseRepository(connection).lock(found.caseNumber());
         erasures.lockErasure(id); // waits for a concurrent application by the person, so that its case is seen
         return ErasureApprovalPolicy.requireUndecided(
                 erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id)));

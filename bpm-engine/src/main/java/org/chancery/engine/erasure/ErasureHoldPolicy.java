@@ -39,12 +39,13 @@ final class ErasureHoldPolicy {
         return person.equals(caseEntity.applicant()) ? cases.findByApplicant(person) : List.of(caseEntity);
     }
 
-    List<Hold> findHolds(Connection connection, List<CaseEntity> affected) {
+    /** Legal holds are found in the database alone, so an edited projection cannot hide one. */
+    List<Hold> findHolds(Connection connection, List<CaseEntity> affected, String person) {
         List<Hold> holds = new ArrayList<>();
+        for (String number : new LegalHoldRepository(connection).findCases(affected, person)) {
+            holds.add(new Hold(HoldKind.LEGAL_HOLD, number, Optional.empty()));
+        }
         for (CaseEntity caseEntity : affected) {
-            if (new LegalHoldRepository(connection).find(caseEntity.number()).isPresent()) {
-                holds.add(new Hold(HoldKind.LEGAL_HOLD, caseEntity.number(), Optional.empty()));
-            }
             if (caseEntity.endedAt().isEmpty()) {
                 holds.add(new Hold(HoldKind.OPEN_CASE, caseEntity.number(), Optional.empty()));
             } else {

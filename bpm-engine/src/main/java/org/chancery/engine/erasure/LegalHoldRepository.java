@@ -2,9 +2,11 @@ package org.chancery.engine.erasure;
 
 import java.sql.Connection;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.ErasureService.HoldReason;
 import org.chancery.engine.ErasureService.LegalHold;
+import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.Jdbc;
 
 /** Accesses {@code CH_LEGAL_HOLD}, whose rows stay in the database when their case is archived. Writers must lock the case. */
@@ -19,11 +21,21 @@ record LegalHoldRepository(Connection connection) {
                 caseNumber);
     }
 
-    void insert(String caseNumber, LegalHold hold) {
+    /** Returns the numbers of the held cases that are among these, or whose applicant is this person. */
+    List<String> findCases(List<CaseEntity> cases, String applicant) {
+        return Jdbc.strings(
+                connection,
+                "select CASE_NUMBER_ from CH_LEGAL_HOLD where CASE_NUMBER_ = any(?) or APPLICANT_ = ? order by CASE_NUMBER_",
+                cases.stream().map(CaseEntity::number).toArray(String[]::new),
+                applicant);
+    }
+
+    void insert(CaseEntity held, LegalHold hold) {
         Jdbc.update(
                 connection,
-                "insert into CH_LEGAL_HOLD (CASE_NUMBER_, REASON_, BY_, AT_) values (?, ?, ?, ?)",
-                caseNumber,
+                "insert into CH_LEGAL_HOLD (CASE_NUMBER_, APPLICANT_, REASON_, BY_, AT_) values (?, ?, ?, ?, ?)",
+                held.number(),
+                held.applicant(),
                 hold.reason(),
                 hold.by(),
                 hold.at());

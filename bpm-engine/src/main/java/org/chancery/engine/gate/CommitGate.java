@@ -327,6 +327,9 @@ public final class CommitGate {
             GateTransaction transaction, Connection connection, long decisionTerm) throws SQLException {
         try {
             LedgerRecordFactory.PreparedRecord prepared = records.create(transaction, connection, decisionTerm);
+            if (transaction.hasUnverifiedCase()) {
+                throw new CommitRejectedException(CaseProjection.notVerified());
+            }
             failpoints.onStep(Step.BEFORE_PROPOSE, prepared.entry());
             return prepared;
         } catch (LedgerException e) {

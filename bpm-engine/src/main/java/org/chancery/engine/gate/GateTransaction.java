@@ -45,7 +45,7 @@ public final class GateTransaction {
      */
     record Mapping(String kind, String calledProcess) {}
 
-    private record RestoredCase(String root, String number, List<RowImage> rows) {}
+    private record RestoredCase(String root, String number, List<RowImage> rows, boolean verified) {}
 
     /** @param database the ungated connection */
     GateTransaction(Connection database, CommitGate gate) {
@@ -107,7 +107,7 @@ public final class GateTransaction {
             database.rollback(before);
             return false;
         }
-        restored.add(new RestoredCase(root, number, rows));
+        restored.add(new RestoredCase(root, number, rows, gate.projection().isVerified()));
         return true;
     }
 
@@ -142,6 +142,11 @@ public final class GateTransaction {
 
     List<RowImage> restored() {
         return restored.stream().flatMap(one -> one.rows().stream()).toList();
+    }
+
+    /** Returns whether an edited projection may have supplied an outdated version of a restored case. */
+    boolean hasUnverifiedCase() {
+        return restored.stream().anyMatch(one -> !one.verified());
     }
 
     /** Deletes the restored cases that this transaction has only read. */

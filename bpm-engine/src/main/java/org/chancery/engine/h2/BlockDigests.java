@@ -44,6 +44,11 @@ final class BlockDigests {
         }
     }
 
+    /** Forgets the blocks beyond a new end of the file, where a later write may leave a gap of zeros. */
+    synchronized void truncate(long size) {
+        Arrays.fill(digests, (int) Math.min(size / BLOCK, digests.length), digests.length, UNKNOWN);
+    }
+
     /** Reads like {@link FileChannel#read(ByteBuffer, long)}, and checks the blocks that hold the bytes. */
     int read(FileChannel file, ByteBuffer target, long position) throws IOException {
         int offset = (int) (position % BLOCK);

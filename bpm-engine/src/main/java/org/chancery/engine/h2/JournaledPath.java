@@ -116,6 +116,7 @@ public final class JournaledPath extends FilePathWrapper {
         @Override
         protected void implTruncate(long size) throws IOException {
             journal.truncate(file, size);
+            digests.truncate(size);
         }
 
         @Override

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.GateTransaction;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.projection.CaseProjection;
 import org.chancery.engine.projection.CaseProjection.Query;
 import org.chancery.engine.rowimage.HistoricRowSet;
 import org.chancery.engine.rowimage.RowImage;
@@ -46,6 +47,18 @@ public final class CaseArchive {
     /** Runs SQL on the projection, which has open and archived cases, and all changes but this transaction's own. */
     public <T> T query(Query<T> query) {
         return transaction.gate().projection().query(query);
+    }
+
+    /**
+     * Call it before an irreversible step that relies on the projection.
+     *
+     * @throws EngineException.NotCurrent while the projection is being verified after an unclean stop
+     */
+    public void requireVerified() {
+        if (!transaction.gate().projection().isVerified()) {
+            throw CaseProjection.notVerified();
+        }
+        query(projection -> true); // rebuilds it if it was edited since
     }
 
     /**

@@ -124,6 +124,11 @@ public record CaseRepository(Connection connection) {
         return load("NUMBER_", number);
     }
 
+    /** Calls {@link #findByNumber} in order of number. A transaction that needs several cases avoids deadlocks with it. */
+    public void loadAll(Collection<String> numbers) {
+        numbers.stream().sorted().distinct().forEach(this::findByNumber);
+    }
+
     /** Like {@link #findByNumber}. */
     public Optional<CaseEntity> findByRoot(String rootId) {
         return load("ROOT_ID_", rootId);

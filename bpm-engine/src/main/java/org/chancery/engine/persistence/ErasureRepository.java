@@ -31,11 +31,6 @@ public record ErasureRepository(Connection connection) {
     public static final String DISPLAY_ORDER = " order by case when STATE_ = 'REQUESTED' then 0 else 1 end,"
             + " REQUESTED_AT_ desc, ID_ fetch next 500 rows only";
 
-    /** Locks the case against concurrent decisions until the transaction ends. */
-    public void lockCase(String caseNumber) {
-        new CaseRepository(connection).lock(caseNumber);
-    }
-
     /** Locks the erasure against concurrent decisions until the transaction ends. */
     public void lockErasure(String id) {
         Jdbc.strings(connection, "select ID_ from CH_ERASURE where ID_ = ? for update", id);

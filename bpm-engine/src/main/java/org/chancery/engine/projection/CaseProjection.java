@@ -47,8 +47,10 @@ public final class CaseProjection implements AutoCloseable {
     private static final UUID MARKER_ID = new UUID(0, 0);
 
     private static final int BATCH_LEAVES = 500;
+    private static final int MAX_LEADER_LAG = 20 * BATCH_LEAVES;
     private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(2);
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Verification pauses for this long after each row, on average, which is about twice the time of the row. */
@@ -104,13 +106,9 @@ public final class CaseProjection implements AutoCloseable {
                 List.of(DaemonThreads.scheduler("case-projection"), DaemonThreads.scheduler("case-projection-check"));
         long follow = FOLLOW_INTERVAL.toMillis();
         executors.getFirst().scheduleWithFixedDelay(this::follow, follow, follow, TimeUnit.MILLISECONDS);
-        executors
-                .getLast()
-                .scheduleWithFixedDelay(
-                        this::verify,
-                        verified ? VERIFY_INTERVAL.toSeconds() : 0,
-                        VERIFY_INTERVAL.toSeconds(),
-                        TimeUnit.SECONDS);
+        long daily = VERIFY_INTERVAL.toSeconds();
+        executors.getLast().scheduleWithFixedDelay(this::verify, daily, daily, TimeUnit.SECONDS);
+        executors.getLast().scheduleWithFixedDelay(this::verifyOnce, 0, RETRY_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
     /**
@@ -136,8 +134,22 @@ public final class CaseProjection implements AutoCloseable {
                 query);
     }
 
-    /** Returns the number of leaves that the database has applied and the projection has not. */
-    public long lag() {
+    /** Returns false while the file may have been edited during the last stop. Nothing may then be changed on its word. */
+    public boolean isVerified() {
+        return verified || path.isEmpty();
+    }
+
+    /** Returns the error for a change that must wait for {@link #isVerified}. */
+    public static EngineException.NotCurrent notVerified() {
+        return new EngineException.NotCurrent(new IllegalStateException("the case projection is being verified"));
+    }
+
+    /** Returns whether the file is being verified or rebuilt, so that another node should lead. Does not block. */
+    public boolean isRecovering() {
+        return !isVerified() || path.isPresent() && file != null && lag() > MAX_LEADER_LAG;
+    }
+
+    private long lag() {
         ProjectionFile current = file;
         return Math.max(0, appliedSize.getAsLong() - (current == null ? 0 : current.size()));
     }
@@ -253,6 +265,12 @@ public final class CaseProjection implements AutoCloseable {
             advanceTo(appliedSize.getAsLong());
         } catch (RuntimeException e) {
             LOG.debug("The case projection has not caught up", e);
+        }
+    }
+
+    private void verifyOnce() {
+        if (!verified) {
+            verify();
         }
     }
 

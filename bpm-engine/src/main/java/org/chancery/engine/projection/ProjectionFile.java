@@ -10,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +37,7 @@ import org.sqlite.SQLiteConfig;
 final class ProjectionFile implements AutoCloseable {
 
     private static final List<String> SCHEMA = SchemaModules.projectionStatements();
-    private static final int SCHEMA_VERSION = SCHEMA.hashCode() | 1;
+
     private static final int MAX_IDLE_READERS = 4;
     private static final long MAX_IDLE_WAL_BYTES = 4L << 20;
 
@@ -69,7 +70,10 @@ final class ProjectionFile implements AutoCloseable {
         this.writer = connect();
         try {
             writer.setAutoCommit(false);
-            createSchemaIfNew();
+            if (readSchema(writer).isEmpty()) {
+                createSchema(writer);
+            }
+            requireExpectedSchema(writer);
             try (Statement statement = writer.createStatement();
                     ResultSet names = statement.executeQuery(
                             "select name from sqlite_schema where type = 'table' and name <> 'POSITION'")) {
@@ -109,19 +113,34 @@ final class ProjectionFile implements AutoCloseable {
         return connection;
     }
 
-    private void createSchemaIfNew() throws SQLException {
-        long version = number("pragma user_version");
-        if (version == 0) {
-            try (Statement statement = writer.createStatement()) {
-                for (String sql : SCHEMA) {
-                    statement.execute(sql);
-                }
-                statement.execute("create table POSITION (ID_ integer primary key, SIZE_ integer, HASH_ blob)");
-                statement.execute("pragma user_version = " + SCHEMA_VERSION);
+    private static void createSchema(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            for (String sql : SCHEMA) {
+                statement.execute(sql);
             }
-        } else if (version != SCHEMA_VERSION) {
-            throw new AlteredException("it has the tables of another release");
+            statement.execute("create table POSITION (ID_ integer primary key, SIZE_ integer, HASH_ blob)");
         }
+    }
+
+    /** The hash covers only values, so it would miss renamed columns, views and triggers. */
+    private static void requireExpectedSchema(Connection connection) throws SQLException {
+        try (Connection fresh = new SQLiteConfig().createConnection("jdbc:sqlite::memory:")) {
+            createSchema(fresh);
+            if (!readSchema(connection).equals(readSchema(fresh))) {
+                throw new AlteredException("its tables were altered, or belong to another release");
+            }
+        }
+    }
+
+    private static List<String> readSchema(Connection connection) throws SQLException {
+        List<String> definitions = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("select sql from sqlite_schema order by name")) {
+            while (rows.next()) {
+                definitions.add(rows.getString(1));
+            }
+        }
+        return definitions;
     }
 
     private Position readPosition(Connection connection) throws SQLException {
@@ -247,6 +266,7 @@ final class ProjectionFile implements AutoCloseable {
         try (Connection snapshot = connect();
                 Statement statement = snapshot.createStatement()) {
             snapshot.setAutoCommit(false);
+            requireExpectedSchema(snapshot);
             Position position = readPosition(snapshot);
             RowSetHash actual = new RowSetHash();
             for (Map.Entry<String, ProjectionTable> table : tables.entrySet()) {

@@ -76,7 +76,10 @@ public final class DefaultIntegrityService implements IntegrityService, AutoClos
                 })));
         eligibility = ledger.messaging()
                 .map(members -> LeaderEligibilityMonitor.start(
-                        members, recovery.candidacy(), () -> scanner.findings().count() > 0));
+                        members,
+                        recovery.candidacy(),
+                        () -> scanner.findings().count() > 0
+                                || gate.projection().isRecovering()));
     }
 
     /** Snapshots are only for peers, since this node has its own ledger state. */

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prevents a node with known row differences from leading while a healthy peer exists: a voter that can write and has
+ * Prevents a node with known row differences, or whose case projection is recovering, from leading while a healthy peer exists: a voter that can write and has
  * no known differences. Without one, the node may still lead, since a leader is needed to record the restoration.
  * Health does not depend on who leads, so leadership does not oscillate.
  *
@@ -39,7 +39,7 @@ final class LeaderEligibilityMonitor implements AutoCloseable {
         this.differs = differs;
     }
 
-    /** @param differs whether this node's database is known to differ from the ledger; must not block */
+    /** @param differs whether this node's database or projection may differ from the ledger; must not block */
     static LeaderEligibilityMonitor start(
             ClusterMessaging members, LeadershipCandidacy candidacy, BooleanSupplier differs) {
         LeaderEligibilityMonitor monitor = new LeaderEligibilityMonitor(members, candidacy, differs);
@@ -61,7 +61,8 @@ final class LeaderEligibilityMonitor implements AutoCloseable {
     private void poll() {
         boolean shouldYield = differs.getAsBoolean() && hasHealthyPeer();
         if (shouldYield && !yielding) {
-            LOG.warn("This node yields leadership while its database differs from the ledger");
+            LOG.warn(
+                    "This node yields leadership while its database differs from the ledger, or its case projection is checked or rebuilt");
         } else if (yielding && !shouldYield) {
             LOG.info("This node may lead again: its rows match the ledger, or no healthy node is available");
         }

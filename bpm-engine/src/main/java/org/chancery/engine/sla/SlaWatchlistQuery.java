@@ -26,13 +26,12 @@ record SlaWatchlistQuery(Connection connection, SlaStatusReader statusReader) {
     Page page(Actor supervisor, Watchlist watchlist, int offset, int limit) {
         WorkScope scope = ActorAuthority.of(supervisor).own();
         List<Match> found = scope.groups().isEmpty() ? List.of() : find(watchlist, scope);
-        return new Page(
-                found.stream()
-                        .skip(Math.max(0, offset))
-                        .limit(Math.max(0, limit))
-                        .map(match -> toEntry(supervisor, match))
-                        .toList(),
-                found.size());
+        List<Match> page = found.stream()
+                .skip(Math.max(0, offset))
+                .limit(Math.max(0, limit))
+                .toList();
+        new CaseRepository(connection).loadAll(page.stream().map(Match::number).toList());
+        return new Page(page.stream().map(match -> toEntry(supervisor, match)).toList(), found.size());
     }
 
     private WatchlistEntry toEntry(Actor supervisor, Match found) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -41,7 +42,19 @@ class VerifiedTablesTest {
         run(node.gated, "insert into CH_ANY (ID_, N_) values ('a', 1)");
         run(database, "checkpoint");
         state.advanceTo(ledger.head().size());
+        openAllConnections(database);
         assertThat(scan()).isEmpty();
+    }
+
+    /** H2 counts the settings of a new connection as a schema change, after which nothing is skipped. */
+    private static void openAllConnections(HikariDataSource database) throws SQLException {
+        List<Connection> connections = new ArrayList<>();
+        while (connections.size() < database.getMaximumPoolSize()) {
+            connections.add(database.getConnection());
+        }
+        for (Connection connection : connections) {
+            connection.close();
+        }
     }
 
     @AfterEach

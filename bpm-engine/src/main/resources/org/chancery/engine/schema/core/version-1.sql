@@ -59,6 +59,7 @@ create index CH_ERASURE_PERSON on CH_ERASURE (PERSON_ID_);
 
 create table CH_LEGAL_HOLD (
     CASE_NUMBER_ varchar(64) not null,
+    APPLICANT_ varchar(64) not null,
     REASON_ varchar(32) not null,
     BY_ varchar(64) not null,
     AT_ bigint not null,

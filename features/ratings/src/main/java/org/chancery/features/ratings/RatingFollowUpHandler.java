@@ -68,8 +68,8 @@ final class RatingFollowUpHandler {
             Grade grade,
             Map<String, String> personal) {
         CaseRepository cases = new CaseRepository(connection);
-        String number = numbers.next(
-                process.getKey(), taken -> cases.findByNumber(taken).isPresent());
+        String number =
+                numbers.next(process.getKey(), taken -> cases.findSummary(taken).isPresent());
         cases.insert(newCase(process, rater, number));
         Map<String, String> commitments = new TreeMap<>();
         personal.forEach((field, value) -> {

@@ -101,15 +101,21 @@ record CityCaseRepository(Connection connection) {
     }
 
     /** Returns the effects of the latest ended cases, newest first. */
-    List<Effect> findEffects(int limit) {
+    List<Effect> findEffects(int limit, Map<String, Optional<Effect>> cache) {
         List<String> numbers = CaseArchive.of(connection)
                 .query(projection -> Jdbc.strings(
                         projection,
                         "select NUMBER_ from CH_CASE where APPLICANT_ = ? and ENDED_AT_ is not null order by ENDED_AT_ desc, NUMBER_ limit ?",
                         TWIN,
                         MAX_CASES_FOR_EFFECTS));
-        return summaries(numbers)
-                .flatMap(file -> toEffect(file).stream())
+        return numbers.stream()
+                .flatMap(number -> cache
+                        .computeIfAbsent(
+                                number,
+                                key -> new CaseRepository(connection)
+                                        .findSummary(key)
+                                        .flatMap(this::toEffect))
+                        .stream())
                 .limit(limit)
                 .toList();
     }

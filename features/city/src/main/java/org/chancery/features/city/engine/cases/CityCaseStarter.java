@@ -44,7 +44,7 @@ final class CityCaseStarter {
         }
         CaseRepository cases = new CaseRepository(connection);
         String number =
-                numbers.next(service, candidate -> cases.findByNumber(candidate).isPresent());
+                numbers.next(service, candidate -> cases.findSummary(candidate).isPresent());
         Actor twin = Actor.TWIN;
         cases.insert(new CaseEntity(
                 number,

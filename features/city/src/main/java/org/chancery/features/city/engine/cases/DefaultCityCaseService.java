@@ -1,5 +1,7 @@
 package org.chancery.features.city.engine.cases;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +31,12 @@ public final class DefaultCityCaseService implements CityCaseService {
     private final CityCaseStarter starter;
     private final TwinExternalTaskClient jobs;
     private final UnaryOperator<String> reasonValidator;
+
+    // The twin asks for these every few seconds. They are read from the ledger, and final once a case has ended.
+    private final Cache<Object, Grant> grants =
+            Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run).build();
+    private final Cache<String, Optional<Effect>> effects =
+            Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run).build();
 
     /** @param reasonValidator rejects a reason that appears to identify a person */
     public DefaultCityCaseService(
@@ -94,8 +102,8 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public List<Grant> grants(Instant since, Set<String> facts, int limit) {
-        return transactions.run(
-                connection -> new GrantedCaseQuery(connection, jobs.files()).findSince(since, facts, limit));
+        return transactions.run(connection ->
+                new GrantedCaseQuery(connection, jobs.files(), grants.asMap()).findSince(since, facts, limit));
     }
 
     @Override
@@ -112,7 +120,7 @@ public final class DefaultCityCaseService implements CityCaseService {
 
     @Override
     public List<Effect> effects(int limit) {
-        return transactions.run(connection ->
-                new CityCaseRepository(connection).findEffects(Math.clamp(limit, 0, CaseService.MAX_RESULTS)));
+        return transactions.run(connection -> new CityCaseRepository(connection)
+                .findEffects(Math.clamp(limit, 0, CaseService.MAX_RESULTS), effects.asMap()));
     }
 }

@@ -17,7 +17,7 @@ import org.chancery.engine.template.TemplateTask;
 import org.chancery.features.city.api.CityCaseService.Grant;
 
 /** Queries what closed cases have granted. */
-record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
+record GrantedCaseQuery(Connection connection, DeploymentResourceCache files, Map<Object, Grant> cache) {
 
     private record ClosedCase(String number, String service, String root, String definition, Instant at) {}
 
@@ -39,7 +39,7 @@ record GrantedCaseQuery(Connection connection, DeploymentResourceCache files) {
                         Actor.TWIN.personId(),
                         limit))
                 .stream()
-                .map(closed -> toGrant(closed, facts))
+                .map(closed -> cache.computeIfAbsent(List.of(closed, facts), key -> toGrant(closed, facts)))
                 .toList();
     }
 

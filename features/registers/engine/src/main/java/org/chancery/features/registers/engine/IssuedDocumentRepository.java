@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.CaseArchive;
@@ -65,19 +66,24 @@ record IssuedDocumentRepository(Connection connection) {
     }
 
     List<Stored> findByHolder(String personId, int offset, int limit) {
-        List<String> codes = CaseArchive.of(connection)
-                .query(projection -> Jdbc.strings(
+        List<Map.Entry<String, String>> casesByCode = CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(
                         projection,
-                        "select d.CODE_ from (select NUMBER_, '' as PARTY_ from CH_CASE where APPLICANT_ = ?"
+                        "select d.CODE_, d.CASE_ from (select NUMBER_, '' as PARTY_ from CH_CASE where APPLICANT_ = ?"
                                 + " union all select CASE_NUMBER_, PARTY_ from CH_PARTY where PERSON_ID_ = ?) own"
                                 + " join CH_ISSUED_DOCUMENT d on d.CASE_ = own.NUMBER_ and coalesce(d.PARTY_, '') = own.PARTY_"
                                 + " join CH_CASE c on c.NUMBER_ = d.CASE_"
                                 + " order by d.ISSUED_ON_ desc, c.STARTED_AT_ desc, d.CODE_ limit ? offset ?",
+                        row -> Map.entry(row.getString(1), row.getString(2)),
                         personId,
                         personId,
                         limit,
                         offset));
-        return codes.stream().flatMap(code -> find(code).stream()).toList();
+        new CaseRepository(connection)
+                .loadAll(casesByCode.stream().map(Map.Entry::getValue).toList());
+        return casesByCode.stream()
+                .flatMap(document -> find(document.getKey()).stream())
+                .toList();
     }
 
     private static Stored read(ResultSet row) throws SQLException {
