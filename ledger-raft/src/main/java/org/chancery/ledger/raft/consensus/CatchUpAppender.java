@@ -14,7 +14,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 
 /**
- * Brings a follower up to date in two cases where Ratis 3.3.0 does not.
+ * Brings a follower up to date in three cases where Ratis 3.3.0 does not.
  *
  * <p><b>The follower's snapshot ends exactly where the leader's Raft log starts.</b> Ratis requests a snapshot
  * installation, learns that it is already installed, and repeats this thousands of times a second without ever sending
@@ -26,12 +26,21 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
  * acknowledged. This appender instead resends from the index the follower reports and stops counting its earlier
  * acknowledgements.
  *
+ * <p><b>No entry follows a commit.</b> The follower would learn of the commit with the next heartbeat, and a user of its
+ * node would wait that long to see their own change. With {@link #ANNOUNCE_COMMITS}, the heartbeat is sent at once.
+ *
  * <p>It also backs off when idle. With no stream to a follower and nothing to send, Ratis spins on a full core until
  * the next heartbeat, just when a node has failed.
  */
 public final class CatchUpAppender extends GrpcLogAppender {
 
+    /** The Raft property that is true where followers serve users. */
+    public static final String ANNOUNCE_COMMITS = "chancery.announce-commits";
+
     private static final long IDLE_BACKOFF_MILLIS = 10;
+
+    private final boolean announcesCommits;
+    private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
     /** The log's next index when the last attempt found nothing to send. */
     private volatile long idleAtIndex = RaftLog.INVALID_LOG_INDEX;
@@ -41,6 +50,7 @@ public final class CatchUpAppender extends GrpcLogAppender {
 
     private CatchUpAppender(RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
         super(leader, state, follower);
+        announcesCommits = leader.getRaftServer().getProperties().getBoolean(ANNOUNCE_COMMITS, false);
     }
 
     @Override
@@ -49,9 +59,24 @@ public final class CatchUpAppender extends GrpcLogAppender {
         AppendEntriesRequestProto request;
         synchronized (indexLock) {
             request = super.newAppendEntriesRequest(call, heartbeat);
+            if (request == null && hasCommitToAnnounce()) {
+                request = super.newAppendEntriesRequest(call, true);
+            }
+            if (request != null) { // a follower accepts a commit index only up to the entries that it has
+                announcedCommit =
+                        Math.min(request.getLeaderCommit(), getFollower().getMatchIndex() + request.getEntriesCount());
+            }
         }
         idleAtIndex = request == null ? end : RaftLog.INVALID_LOG_INDEX;
         return request;
+    }
+
+    /** Waits while entries are in flight, because a heartbeat could overtake them and be rejected. */
+    private boolean hasCommitToAnnounce() {
+        long match = getFollower().getMatchIndex();
+        return announcesCommits
+                && match + 1 == getFollower().getNextIndex()
+                && Math.min(getRaftLog().getLastCommittedIndex(), match) > announcedCommit;
     }
 
     @Override

@@ -75,6 +75,7 @@ public record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts clust
         RaftServerConfigKeys.setRemovedGroupsDir(
                 properties, directory.removedGroups().toFile());
         configureElections(properties, first);
+        properties.setBoolean(CatchUpAppender.ANNOUNCE_COMMITS, equals(forCluster()));
         configureLog(properties);
         configureWriteLimits(properties);
         configureSnapshots(properties);
