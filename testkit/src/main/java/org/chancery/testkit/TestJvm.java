@@ -10,11 +10,12 @@ public final class TestJvm {
 
     private TestJvm() {}
 
-    /** Returns the build's start-up, memory and key store options, without the optimizing compiler. */
+    /** Returns the build's start-up, memory, key store and native access options, without the optimizing compiler. */
     public static List<String> options() {
         List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.matches("-XX:.*(?<!GC)|-Xlog:pagesize.*|-Dkeystore.*"))
+                .filter(option ->
+                        option.matches("-XX:.*(?<!GC)|-Xlog:pagesize.*|-Dkeystore.*|--enable-native-access.*"))
                 .forEach(options::add);
         return options;
     }
