@@ -196,8 +196,8 @@ final class BackupRestorer {
         if (standalone) {
             distributeKeys(data, voters);
             initRaftTerm(term, new RaftMembership(config.origin(), List.of()).ledgerGroup(), voters);
-            subjectKeys.ifPresent(table -> voters.forEach(voter -> DataFiles.writeDurably(
-                    voter.subjectKeys(), table.copyForNewGroup().encode())));
+            subjectKeys.ifPresent(table ->
+                    voters.forEach(voter -> DataFiles.writeDurably(voter.subjectKeys(), table.encodeForNewGroup())));
         }
         return newer.stream()
                 .mapToLong(note -> Math.max(

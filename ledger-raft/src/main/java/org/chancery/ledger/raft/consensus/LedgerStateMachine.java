@@ -234,18 +234,7 @@ public final class LedgerStateMachine extends DurableStateMachine {
             if (cause instanceof LedgerException.DamagedStore) {
                 failureListener.accept(cause);
             }
-            getServer()
-                    .thenAccept(server -> Thread.ofPlatform()
-                            .daemon()
-                            .name("store-failed")
-                            .start(() -> {
-                                try {
-                                    server.close();
-                                } catch (IOException e) {
-                                    failureListener.accept(
-                                            new LedgerException.Unavailable("Voter did not close cleanly: " + e, e));
-                                }
-                            }));
+            closeVoter(failureListener);
         }
     }
 

@@ -109,6 +109,7 @@ record VoterLauncher(
                     store,
                     peers -> {
                         keyMachine[0] = new SubjectKeyStateMachine(directory, peers.apply(keyStorage.group()));
+                        keyMachine[0].closeOnDamage(slot::markFailed);
                         LedgerStateMachine machine = new LedgerStateMachine(
                                 store,
                                 slot.rpc().observer(),

@@ -1,7 +1,9 @@
 package org.chancery.ledger.raft.storage;
 
+import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.ratis.util.function.CheckedConsumer;
 
 /** File operations in a data directory. Writes are atomic. Failures are thrown as {@link UncheckedIOException}. */
 public final class DataFiles {
@@ -108,17 +111,8 @@ public final class DataFiles {
     }
 
     private static void write(Path file, byte[] content, boolean sync) {
-        Path temp = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.deleteIfExists(temp);
-            Files.createFile(temp);
-            setPermissions(temp, "rw-------");
-            try (var out = new FileOutputStream(temp.toFile())) {
-                out.write(content);
-                if (sync) {
-                    out.getFD().sync();
-                }
-            }
+            Path temp = writeTemporary(file, out -> out.write(content), sync);
             Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             if (sync) {
                 syncDirectory(file.toAbsolutePath().getParent());
@@ -128,7 +122,26 @@ public final class DataFiles {
         }
     }
 
-    private static void syncDirectory(Path directory) throws IOException {
+    /** Writes the next version of an owner-only file beside it, for the caller to rename. */
+    public static Path writeTemporary(Path file, CheckedConsumer<OutputStream, IOException> content, boolean sync)
+            throws IOException {
+        Path temp = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(temp);
+        Files.createFile(temp);
+        setPermissions(temp, "rw-------");
+        try (var out = new FileOutputStream(temp.toFile())) {
+            OutputStream buffered = new BufferedOutputStream(out);
+            content.accept(buffered);
+            buffered.flush();
+            if (sync) {
+                out.getFD().sync();
+            }
+        }
+        return temp;
+    }
+
+    /** Makes the renames in a directory durable. */
+    public static void syncDirectory(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory)) {
             channel.force(true);
         }

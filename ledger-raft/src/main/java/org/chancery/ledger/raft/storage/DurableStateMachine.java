@@ -1,6 +1,7 @@
 package org.chancery.ledger.raft.storage;
 
 import java.io.IOException;
+import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -9,6 +10,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
+import org.chancery.ledger.LedgerException;
 
 /**
  * A state machine that persists its own state together with the applied Raft index. That state is its snapshot: taking
@@ -35,6 +37,26 @@ public abstract class DurableStateMachine extends BaseStateMachine {
             durable = onDisk;
         }
         return Math.min(onDisk.getIndex(), getLastAppliedTermIndex().getIndex());
+    }
+
+    /**
+     * Closes all groups of this voter in the background, after a storage failure that Raft would not notice.
+     *
+     * @param failureListener notified if closing fails too
+     */
+    protected final void closeVoter(Consumer<LedgerException> failureListener) {
+        getServer()
+                .thenAccept(server -> Thread.ofPlatform()
+                        .daemon()
+                        .name("store-failed")
+                        .start(() -> {
+                            try {
+                                server.close();
+                            } catch (IOException e) {
+                                failureListener.accept(
+                                        new LedgerException.Unavailable("Voter did not close cleanly: " + e, e));
+                            }
+                        }));
     }
 
     protected final TermIndex durable() {

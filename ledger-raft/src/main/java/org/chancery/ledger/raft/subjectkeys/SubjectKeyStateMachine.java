@@ -1,13 +1,12 @@
 package org.chancery.ledger.raft.subjectkeys;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -21,7 +20,6 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.ledger.raft.storage.DurableStateMachine;
 import org.chancery.ledger.raft.storage.RaftLogFiles;
 import org.chancery.ledger.raft.storage.VoterDirectory;
@@ -30,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One voter's subject keys: an in-memory table, its snapshot file and the Raft log since the snapshot.
+ * One voter's subject keys: the table, its snapshot file and the Raft log since the snapshot.
  *
  * <p><b>Erasure.</b> A key exists in at most three places: the table, the file and earlier Raft log entries. Applying
  * an erasure removes it from the table. The following {@link SubjectKeyChange.RollSegment} closes the segment that may
@@ -55,7 +53,7 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
 
     public SubjectKeyStateMachine(VoterDirectory directory, LeafTransfer.Source peers) {
         this.file = directory.subjectKeys();
-        this.table = read(file);
+        this.table = SubjectKeyTable.open(file);
         this.transfer = new SubjectKeyTransfer(table);
         this.peers = peers;
         startAfter(table.applied());
@@ -63,27 +61,23 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
 
     /** Returns the last Raft entry included in the snapshot file. */
     public static TermIndex applied(VoterDirectory directory) {
-        return read(directory.subjectKeys()).applied();
-    }
-
-    private static SubjectKeyTable read(Path file) {
-        Optional<byte[]> bytes = DataFiles.read(file);
-        try {
-            return bytes.map(SubjectKeyTable::decode).orElseGet(SubjectKeyTable::new);
-        } catch (IllegalArgumentException e) {
-            throw new LedgerException.DamagedStore(
-                    file.toString(),
-                    0,
-                    e.getMessage(),
-                    "Nothing was changed; this voter will not use it. If the other voters are healthy, move this file away"
-                            + " and restart: the voter copies the subject key table from them. Then destroy the"
-                            + " file: a later erasure does not reach the keys in it");
-        }
+        return SubjectKeyTable.open(directory.subjectKeys()).applied();
     }
 
     /** Returns whether this voter knows that its group has committed anything. */
     public static boolean isInitialized(VoterDirectory directory) {
         return Files.exists(directory.subjectKeys());
+    }
+
+    /** Closes the voter if its file is damaged while it runs, because it could no longer serve or erase keys. */
+    public void closeOnDamage(Consumer<LedgerException> failureListener) {
+        table.onDamage(damage -> getServer().thenAccept(server -> {
+            if (!server.getLifeCycleState().isClosingOrClosed()) { // otherwise its successor may own the file
+                LOG.error("{} stops: {}", server.getId(), damage.getMessage());
+                failureListener.accept(damage);
+                closeVoter(failureListener);
+            }
+        }));
     }
 
     public SubjectKeyTable table() {
@@ -99,15 +93,14 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     /** @throws IOException e.g. if the disk is full; Raft keeps its log until a later snapshot succeeds */
     @Override
     public synchronized long takeSnapshot() throws IOException {
-        byte[] bytes = table.encode();
+        snapshotPending = true;
         try {
-            DataFiles.writeDurably(file, bytes);
+            TermIndex saved = table.save(file);
             snapshotPending = false;
-        } catch (UncheckedIOException e) {
-            snapshotPending = true;
-            throw e.getCause();
+            return markDurable(saved);
+        } catch (LedgerException.DamagedStore e) {
+            throw new IOException(e.getMessage(), e);
         }
-        return markDurable(SubjectKeyTable.applied(bytes));
     }
 
     @Override

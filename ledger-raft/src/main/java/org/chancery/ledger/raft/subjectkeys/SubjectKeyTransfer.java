@@ -36,16 +36,20 @@ public final class SubjectKeyTransfer {
         if (index == LATEST || index != snapshotIndex) {
             wipe();
             snapshot = table.encode();
-            snapshotIndex = SubjectKeyTable.applied(snapshot).getIndex();
+            snapshotIndex = SubjectKeyCodec.applied(snapshot).getIndex();
             offset = 0;
         }
         int from = (int) Math.min(offset, snapshot.length);
         int length = Math.min(CHUNK_BYTES, snapshot.length - from);
-        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + length)
+        ByteString response = ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + length)
                 .putLong(snapshotIndex)
                 .putLong(snapshot.length)
                 .put(snapshot, from, length)
                 .flip());
+        if (from + length == snapshot.length) {
+            wipe(); // the copy is as large as the file
+        }
+        return response;
     }
 
     /** Zeroes the cached snapshot, so that an erased key does not survive in it. Transfers in progress restart. */

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.ledger.raft.group.VoterGroupFixture;
 import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.ledger.raft.voter.VoterSlot;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,33 @@ class SubjectKeyStoreIT {
         }
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
             assertThat(group.subjectKeys().find("p-1")).contains(key);
+        }
+    }
+
+    @Test
+    void voterWhoseFileIsDamagedInUseStopsAndRecoversFromItsPeers() throws IOException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            SubjectKeyStore keys = group.subjectKeys();
+            byte[] kept = VoterGroupFixture.createKeyWithRetry(keys, "p-kept");
+            awaitErased(keys, "p-1", List.of()); // every voter saves its file
+            VoterSlot damaged = group.slot("voter-3");
+            Path file = damaged.directory().subjectKeys();
+            Files.write(file, new byte[(int) Files.size(file)]);
+
+            awaitErased(keys, "p-2", List.of("voter-3"));
+            assertThat(damaged.failure().orElseThrow()).hasMessageContaining(file.toString());
+            VoterGroupFixture.await(
+                    "the voter to close",
+                    () -> group.ledger().status().peers().stream()
+                            .anyMatch(peer -> peer.role() == LedgerStatus.Role.UNREACHABLE));
+
+            group.stop("voter-3");
+            Files.delete(file);
+            group.start("voter-3");
+            VoterGroupFixture.awaitEqualKeys(group);
+            awaitErased(keys, "p-2", List.of());
+            assertThat(SubjectKeyTable.decode(Files.readAllBytes(file)).find("p-kept"))
+                    .contains(kept);
         }
     }
 

@@ -8,12 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.storage.VoterDirectory;
+import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +81,7 @@ class SubjectKeyTableTest {
         System.arraycopy(intact, 0, shorter, 0, length + 1);
         System.arraycopy(intact, length + 2, shorter, length + 1, intact.length - length - 2);
         shorter[length] = 31;
+        shorter[1 + 8 + 8 + 3]--; // the length of the block
         MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
         sha256.update(shorter, 0, shorter.length - DIGEST);
         System.arraycopy(sha256.digest(), 0, shorter, shorter.length - DIGEST, DIGEST);
@@ -130,5 +134,67 @@ class SubjectKeyTableTest {
         Files.delete(obstacle);
         machine.takeSnapshot();
         assertThat(directory.subjectKeys()).exists();
+    }
+
+    @Test
+    void randomChangesSavesAndRestartsGiveTheSameAnswersAsAMap() throws IOException {
+        Random random = new Random(TestSeed.get());
+        Path file = root.resolve("keys");
+        SubjectKeyTable saved = SubjectKeyTable.open(file);
+        Map<String, byte[]> expected = new TreeMap<>();
+        for (int index = 0; index < 5_000; index++) {
+            String subject = (random.nextBoolean() ? "p-" : "人-") + random.nextInt(1_000);
+            if (random.nextInt(10) == 0) {
+                saved.apply(new SubjectKeyChange.Erase(subject), TermIndex.valueOf(1, index));
+                expected.put(subject, new byte[0]);
+            } else {
+                byte[] key = new byte[32];
+                random.nextBytes(key);
+                expected.putIfAbsent(subject, key.clone());
+                saved.apply(
+                        new SubjectKeyChange.Create(new TreeMap<>(Map.of(subject, key))), TermIndex.valueOf(1, index));
+            }
+            if (random.nextInt(100) == 0) {
+                assertThat(saved.save(file).getIndex()).isEqualTo(index);
+                saved = random.nextBoolean() ? saved : SubjectKeyTable.open(file);
+            }
+            assertHas(saved, subject, expected.get(subject));
+            assertThat(saved.find(subject + "-unknown")).isEmpty();
+        }
+        for (SubjectKeyTable result : List.of(saved, SubjectKeyTable.decode(saved.encode()))) {
+            expected.forEach((subject, key) -> assertHas(result, subject, key));
+        }
+    }
+
+    private static void assertHas(SubjectKeyTable table, String subject, byte[] key) {
+        assertThat(table.find(subject).orElse(new byte[0])).as(subject).isEqualTo(key);
+        assertThat(table.isErased(subject)).as(subject).isEqualTo(key.length == 0);
+    }
+
+    @Test
+    void fileAlteredWhileInUseGivesNoKeyAndGetsNoNewDigest() throws IOException {
+        Path file = root.resolve("keys");
+        table.save(file);
+        byte[] altered = Files.readAllBytes(file);
+        altered[40] ^= 1;
+        Files.write(file, altered);
+
+        assertThatThrownBy(() -> table.find("p-1"))
+                .isInstanceOf(LedgerException.DamagedStore.class)
+                .hasMessageContaining("move this file away");
+        assertThatThrownBy(table::encode).isInstanceOf(LedgerException.DamagedStore.class);
+        assertThatThrownBy(() -> table.save(file)).isInstanceOf(LedgerException.DamagedStore.class);
+        assertThat(file).hasBinaryContent(altered);
+    }
+
+    @Test
+    void fileDeletedWhileInUseIsNotMistakenForAnEmptyTable() throws IOException {
+        Path file = root.resolve("keys");
+        table.save(file);
+        Files.delete(file);
+
+        assertThatThrownBy(() -> table.isErased("p-2")).isInstanceOf(LedgerException.DamagedStore.class);
+        assertThatThrownBy(() -> table.save(file)).isInstanceOf(LedgerException.DamagedStore.class);
+        assertThat(file).doesNotExist();
     }
 }
