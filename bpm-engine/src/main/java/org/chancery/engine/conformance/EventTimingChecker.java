@@ -56,11 +56,12 @@ final class EventTimingChecker {
                         .flatMap(node -> scope.model.startEvent(node).stream())
                         .toList()
                 : scope.timersOf(activity.node);
-        boolean setByGateway = scope.model
-                .flow(activity.via)
-                .flatMap(flow -> scope.model.node(flow.source()))
-                .filter(source -> source.is(ProcessNode.Kind.EVENT_GATEWAY))
-                .isPresent();
+        boolean setByGateway = !timers.isEmpty()
+                && scope.model
+                        .flow(activity.via)
+                        .flatMap(flow -> scope.model.node(flow.source()))
+                        .filter(source -> source.is(ProcessNode.Kind.EVENT_GATEWAY))
+                        .isPresent();
         for (ProcessNode timer : timers) {
             String text = timer.event().detail();
             if (text.contains("{") && !setByGateway && !DEADLINE.matcher(text).matches()) {

@@ -99,7 +99,7 @@ final class CaseCertificateIssuer implements AutoCloseable {
 
     /** As {@link #find}, by the hash of the case's name. */
     Optional<CaseCertificateNote> findByHash(String hash) {
-        return store.findByHash(hash).filter(stored -> CertificateSignatures.isSignedBy(stored, key.verifierKey()));
+        return store.findByHash(hash).filter(stored -> stored.isSignedBy(key.verifierKey()));
     }
 
     @Override

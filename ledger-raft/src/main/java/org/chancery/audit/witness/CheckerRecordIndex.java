@@ -61,7 +61,7 @@ final class CheckerRecordIndex {
 
     /** @return the previous location, if any */
     Optional<Location> put(byte[] key, Location location) {
-        if (4L * size >= 3L * (slots.length / WIDTH)) {
+        if (8L * size >= 7L * (slots.length / WIDTH)) {
             grow();
         }
         long high = longAt(key, 0);
@@ -80,8 +80,10 @@ final class CheckerRecordIndex {
         return size;
     }
 
+    /** Grows by only a quarter, because the index has a name for every case that ever ended. */
     private void grow() {
-        long[] grown = new long[Math.multiplyExact(slots.length, 2)];
+        int count = slots.length / WIDTH;
+        long[] grown = new long[Math.multiplyExact(count + count / 4, WIDTH)];
         for (int old = 0; old < slots.length; old += WIDTH) {
             if (slots[old + 2] != 0) {
                 System.arraycopy(slots, old, grown, findSlot(grown, slots[old], slots[old + 1]), WIDTH);
@@ -92,10 +94,10 @@ final class CheckerRecordIndex {
 
     /** The slot of this key, or the free one where it belongs. */
     private static int findSlot(long[] slots, long high, long low) {
-        int count = slots.length / WIDTH; // a power of two
-        int at = (int) low & count - 1;
+        int count = slots.length / WIDTH;
+        int at = Math.floorMod(low, count);
         while (slots[WIDTH * at + 2] != 0 && (slots[WIDTH * at] != high || slots[WIDTH * at + 1] != low)) {
-            at = at + 1 & count - 1;
+            at = (at + 1) % count;
         }
         return WIDTH * at;
     }

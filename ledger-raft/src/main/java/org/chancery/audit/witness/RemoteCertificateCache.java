@@ -186,7 +186,7 @@ final class RemoteCertificateCache implements AutoCloseable {
                 return;
             }
             Optional<CaseCertificateNote> known =
-                    accepted.find(one.caseName).filter(stored -> CertificateSignatures.isSignedByAny(stored, keys));
+                    accepted.find(one.caseName).filter(stored -> keys.stream().anyMatch(stored::isSignedBy));
             if (!one.viewed
                     && one.attempts == 0
                     && known.filter(stored -> isSufficient(stored, one) && !isRetracted(stored, keys))
@@ -213,7 +213,7 @@ final class RemoteCertificateCache implements AutoCloseable {
 
     private boolean isRetracted(CaseCertificateNote stored, List<VerifierKey> keys) {
         return rejected.find(stored.caseName())
-                .filter(one -> one.at().isAfter(stored.at()) && CertificateSignatures.isSignedByAny(one, keys))
+                .filter(one -> one.at().isAfter(stored.at()) && keys.stream().anyMatch(one::isSignedBy))
                 .isPresent();
     }
 

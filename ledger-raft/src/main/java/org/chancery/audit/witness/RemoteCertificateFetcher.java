@@ -140,7 +140,7 @@ final class RemoteCertificateFetcher {
 
     private static void requireSignedBy(List<VerifierKey> keys, CaseCertificateNote certificate)
             throws RemoteWitnessException {
-        if (!CertificateSignatures.isSignedByAny(certificate, keys)) {
+        if (keys.stream().noneMatch(certificate::isSignedBy)) {
             boolean claimed = certificate.note().signatures().stream()
                     .anyMatch(line -> keys.stream().anyMatch(key -> key.matches(line)));
             throw new RemoteWitnessException(

@@ -2,6 +2,7 @@ package org.chancery.ledger.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.verify.MerkleHasher;
 
@@ -11,6 +12,11 @@ public final class MerkleProofBuilder {
     private static final int TILE_HEIGHT = 8;
 
     private final TileHashes hashes;
+
+    /** The last subtree of each height. Successive roots share most of them, and a complete subtree never changes. */
+    private final AtomicReferenceArray<Subtree> lastByHeight = new AtomicReferenceArray<>(Long.SIZE);
+
+    private record Subtree(long index, byte[] hash) {}
 
     /** The hashes in tiles; level {@code l} counts whole subtrees of 256^l leaves. */
     @FunctionalInterface
@@ -92,13 +98,19 @@ public final class MerkleProofBuilder {
 
     /** Root of the complete subtree number {@code index} of 2^height leaves. */
     private byte[] subtreeHash(int height, long index) {
+        Subtree last = lastByHeight.get(height);
+        if (last != null && last.index() == index) {
+            return last.hash();
+        }
         int level = height / TILE_HEIGHT;
         int count = 1 << height % TILE_HEIGHT;
         List<byte[]> row = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             row.add(hashes.hashAt(level, index * count + i));
         }
-        return fold(row);
+        byte[] hash = fold(row);
+        lastByHeight.set(height, new Subtree(index, hash));
+        return hash;
     }
 
     /** Root of a complete subtree over these hashes, whose number is a power of two. */

@@ -7,11 +7,13 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.HexFormat;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.ledger.Sha256;
 
-/** Verifies RFC 8032 Ed25519 signatures, using the JDK. Thread-safe. */
+/** Verifies RFC 8032 Ed25519 signatures by the rules of the JDK. Thread-safe. */
 final class Ed25519Verifier {
 
     static final int KEY_LENGTH = 32;
@@ -28,7 +30,20 @@ final class Ed25519Verifier {
      */
     private static final Set<String> VALID = ConcurrentHashMap.newKeySet();
 
+    private static final Ed25519Accelerator ACCELERATOR = findAccelerator();
+
     private Ed25519Verifier() {}
+
+    private static Ed25519Accelerator findAccelerator() {
+        Ed25519Accelerator none = (publicKey, message, signature) -> false;
+        try {
+            return ServiceLoader.load(Ed25519Accelerator.class, Ed25519Verifier.class.getClassLoader())
+                    .findFirst()
+                    .orElse(none);
+        } catch (ServiceConfigurationError libraryMissing) {
+            return none;
+        }
+    }
 
     static boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
         if (publicKey.length != KEY_LENGTH || signature.length != SIGNATURE_LENGTH) {
@@ -43,7 +58,7 @@ final class Ed25519Verifier {
         if (VALID.contains(hash)) {
             return true;
         }
-        if (!verifyWithJdk(publicKey, message, signature)) {
+        if (!ACCELERATOR.confirms(publicKey, message, signature) && !verifyWithJdk(publicKey, message, signature)) {
             return false;
         }
         if (VALID.size() >= MAX_REMEMBERED) {

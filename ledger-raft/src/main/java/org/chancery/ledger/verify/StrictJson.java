@@ -133,13 +133,17 @@ public final class StrictJson {
     private String readString() {
         expect('"');
         StringBuilder string = new StringBuilder();
+        boolean hasSurrogate = false;
         for (char c = next(); c != '"'; c = next()) {
             if (c < ' ') {
                 throw new SyntaxException(position);
             }
-            string.append(c == '\\' ? readEscape() : c);
+            char decoded = c == '\\' ? readEscape() : c;
+            hasSurrogate |= Character.isSurrogate(decoded);
+            string.append(decoded);
         }
-        if (string.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+        if (hasSurrogate
+                && string.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
             throw new SyntaxException(position); // a lone surrogate has no UTF-8 encoding
         }
         return string.toString();

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -35,8 +36,8 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
     private static final String FILES_TOPIC = "witness-files";
     private static final int MAX_FILES = 200;
 
-    /** A larger file is left out of a batch, so that the batch fits into a message. */
-    private static final int MAX_BATCHED_CHARS = 4_096;
+    /** Keeps a batch within one message. */
+    private static final int MAX_BATCH_CHARS = 800_000;
 
     /** Separates the paths of a batch, and its files. Signed notes contain no control character but line feeds. */
     private static final String SEPARATOR = "\0";
@@ -62,13 +63,16 @@ record ClusterWitnessClient(ClusterMessaging messaging, String member, WitnessKe
                         .map(OK::concat)
                         .orElse(NOT_FOUND)
                         .getBytes(StandardCharsets.UTF_8));
-        messaging.registerHandler(
-                FILES_TOPIC,
-                paths -> join(split(paths)
-                        .limit(MAX_FILES)
-                        .map(path -> files.read(path)
-                                .filter(file -> file.length() <= MAX_BATCHED_CHARS)
-                                .orElse(""))));
+        messaging.registerHandler(FILES_TOPIC, paths -> readBatch(files, paths));
+    }
+
+    /** Returns the first files that fit. A missing one is empty. */
+    private static byte[] readBatch(WitnessResources files, byte[] paths) {
+        AtomicInteger chars = new AtomicInteger();
+        return join(split(paths)
+                .limit(MAX_FILES)
+                .map(path -> files.read(path).orElse(""))
+                .takeWhile(file -> chars.addAndGet(file.length()) <= MAX_BATCH_CHARS));
     }
 
     private static byte[] join(Stream<String> texts) {

@@ -1,44 +1,38 @@
-package org.chancery.audit.witness;
+package org.chancery.ledger.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.ServiceLoader;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.util.Arrays;
 import org.bouncycastle.util.BigIntegers;
-import org.chancery.audit.attestation.CaseCertificateNote;
-import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.verify.Ed25519Accelerator;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.junit.jupiter.api.Test;
 
-/** A node must accept exactly the certificates that the offline verifier accepts. */
-class CertificateSignaturesTest {
+/** A node must accept exactly the signatures that the offline verifier accepts. */
+class BouncyCastleEd25519AcceleratorTest {
 
     /** L of RFC 8032 §5.1. */
     private static final BigInteger ORDER =
             BigInteger.TWO.pow(252).add(new BigInteger("27742317777372353535851937790883648493"));
 
-    private static final String TEXT = CaseCertificateNote.text(
-            Instant.parse("2026-11-24T04:00:00Z"),
-            "{\"case\":\"c\",\"deviations\":[],\"first\":0,\"last\":0,\"model\":\"hash\",\"notJudged\":[],"
-                    + "\"origin\":\"log.example\",\"process\":\"p\",\"root\":\""
-                    + TreeHead.EMPTY.root().base64()
-                    + "\",\"size\":1,\"steps\":3,\"type\":\"case-certificate\",\"v\":1,\"verdict\":\"followed\","
-                    + "\"version\":1}");
-
+    private static final String TEXT = "a checkpoint\n";
     private static final byte[] MESSAGE = TEXT.getBytes(StandardCharsets.UTF_8);
 
+    private final Ed25519Accelerator accelerator =
+            ServiceLoader.load(Ed25519Accelerator.class).findFirst().orElseThrow();
     private final byte[] seed = new byte[32];
     private final byte[] publicKey = new byte[32];
     private final VerifierKey key;
 
-    CertificateSignaturesTest() {
+    BouncyCastleEd25519AcceleratorTest() {
         Ed25519.generatePublicKey(seed, 0, publicKey, 0);
         key = new VerifierKey("w.example/lawfulness", publicKey);
     }
@@ -47,13 +41,11 @@ class CertificateSignaturesTest {
     void acceptsAValidSignatureAndNoneWithAChangedByte() throws Exception {
         byte[] signature = new byte[64];
         Ed25519.sign(seed, 0, MESSAGE, 0, MESSAGE.length, signature, 0);
-        assertThat(CertificateSignatures.isSignedBy(certificate(signature), key))
-                .isTrue();
+        assertThat(accelerator.confirms(publicKey, MESSAGE, signature)).isTrue();
         for (int i = 0; i < signature.length; i++) {
             byte[] changed = signature.clone();
             changed[i] ^= 1;
-            assertThat(CertificateSignatures.isSignedBy(certificate(changed), key))
-                    .isFalse();
+            assertThat(accelerator.confirms(publicKey, MESSAGE, changed)).isFalse();
         }
     }
 
@@ -70,14 +62,9 @@ class CertificateSignaturesTest {
 
         assertThat(Ed25519.verify(signature, 0, publicKey, 0, MESSAGE, 0, MESSAGE.length))
                 .isTrue();
-        assertThat(certificate(signature).isSignedBy(key)).isFalse();
-        assertThat(CertificateSignatures.isSignedBy(certificate(signature), key))
-                .isFalse();
-    }
-
-    private CaseCertificateNote certificate(byte[] signature) throws Exception {
-        return CaseCertificateNote.parse(
-                new SignedNote(TEXT, List.of(new SignedNote.Signature(key.name(), key.keyId(), signature))).render());
+        SignedNote.Signature line = new SignedNote.Signature(key.name(), key.keyId(), signature);
+        assertThat(key.verify(new SignedNote(TEXT, List.of(line)), line)).isFalse();
+        assertThat(accelerator.confirms(publicKey, MESSAGE, signature)).isFalse();
     }
 
     private static byte[] sha512(byte[] bytes) throws Exception {
