@@ -405,3 +405,6 @@ alter table ACT_RU_TASK drop constraint ACT_FK_TASK_CASE_EXE;
 alter table ACT_RU_TASK drop constraint ACT_FK_TASK_CASE_DEF;
 alter table ACT_RU_VARIABLE drop constraint ACT_FK_VAR_CASE_EXE;
 alter table ACT_RU_VARIABLE drop constraint ACT_FK_VAR_CASE_INST;
+
+-- Operaton looks for subtasks whenever a task ends, and has no index for that.
+create index CH_TASK_PARENT on ACT_RU_TASK (PARENT_TASK_ID_);
