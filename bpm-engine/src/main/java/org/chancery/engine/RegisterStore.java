@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -29,7 +30,7 @@ public interface RegisterStore {
      */
     boolean putIfAbsent(String register, String key, String value);
 
-    /** Returns the last number issued by a counter, or 0 if none. */
+    /** Returns the last number issued by a counter, or 0 if none. In an additional shard, it may lag. */
     long current(String counter);
 
     /**
@@ -38,4 +39,19 @@ public interface RegisterStore {
      * @param counter at most {@link #MAX_KEY_LENGTH} characters
      */
     long next(String counter);
+
+    /**
+     * Stores a value under a new key: the prefix, then the next number of the register's counter, in six or more digits.
+     *
+     * @return the key; empty if it is taken
+     */
+    default Optional<String> issue(String register, String prefix, String value) {
+        String key = numberedKey(prefix, next(register));
+        return putIfAbsent(register, key, value) ? Optional.of(key) : Optional.empty();
+    }
+
+    /** Returns the key that {@link #issue} uses for a number. */
+    static String numberedKey(String prefix, long number) {
+        return prefix + String.format(Locale.ROOT, "%06d", number);
+    }
 }

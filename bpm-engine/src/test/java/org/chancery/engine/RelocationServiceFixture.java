@@ -89,9 +89,14 @@ public final class RelocationServiceFixture {
             String company = context.variable("company").orElseThrow().toString();
             context.setVariable("named", context.registers().putIfAbsent("names", company, "taken"));
             context.setVariable("serial", context.registers().next("serials"));
+            context.setVariable(
+                    "licence",
+                    context.registers()
+                            .issue("licences", "L-", context.caseNumber())
+                            .orElseThrow());
         }
         if (verdict.equals("fails")) {
-            throw new IllegalStateException("after both were recorded in the main shard");
+            throw new IllegalStateException("after all three were recorded in the main shard");
         }
     }
 

@@ -102,6 +102,8 @@ class ShardedClusterIT extends ThreeNodeFixture {
                 .containsExactly(true, false);
         assertThat(Stream.of(sender, rival).map(number -> variable(back, number, "serial")))
                 .containsExactly(1L, 2L);
+        assertThat(Stream.of(sender, rival).map(number -> variable(back, number, "licence")))
+                .containsExactly("L-000001", "L-000002");
         await(
                 "the seal",
                 () -> entryNode.certifications().get(AUDITOR, sender).state()

@@ -272,6 +272,7 @@ class ShardedEngineTest {
 
         assertThat(rivals).map(number -> variable(engine, number, "named")).containsOnlyOnce(true);
         assertThat(rivals).map(number -> variable(engine, number, "serial")).doesNotHaveDuplicates();
+        assertThat(rivals).map(number -> variable(engine, number, "licence")).doesNotHaveDuplicates();
     }
 
     @Test
@@ -285,6 +286,7 @@ class ShardedEngineTest {
         assertThat(variable(engine, rival, "named")).isEqualTo(false);
         assertThat(variable(engine, first, "named")).isEqualTo(true);
         assertThat(variable(engine, first, "serial")).isEqualTo((Long) variable(engine, rival, "serial") - 1);
+        assertThat((String) variable(engine, first, "licence")).isLessThan((String) variable(engine, rival, "licence"));
     }
 
     @Test

@@ -112,7 +112,8 @@ public final class LeaderForwarder implements ServiceInvoker {
     }
 
     /**
-     * Executes a command on the leader. Its changes are readable on this node when this returns.
+     * Executes a command on the leader. Its changes are readable on this node when this returns, unless it waives
+     * {@link Command#readYourWrites}.
      *
      * @throws EngineException.UnknownOutcome if the outcome could not be determined in time, or the changes are not
      *     visible on this node, where a caller would miss them and repeat the command
@@ -124,7 +125,7 @@ public final class LeaderForwarder implements ServiceInvoker {
         }
         UUID id = UUID.randomUUID();
         CommandCodec.Response response = sendWithRetry(id, call);
-        if (!replay.await(response.size()) && command.readYourWrites()) {
+        if (command.readYourWrites() && !replay.await(response.size())) {
             throw new EngineException.UnknownOutcome(id, null);
         }
         if (response.size() > LOCAL_COMMIT) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.RegisterStore;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.persistence.CaseEventRecorder;
@@ -120,6 +121,15 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
                 return number;
             });
         });
+    }
+
+    @Override
+    public Optional<String> issue(Holder holder, String register, String prefix, String value, String ticket) {
+        return transactions.run(
+                connection -> { // both calls join this transaction
+                    String key = RegisterStore.numberedKey(prefix, nextNumber(holder, register, ticket));
+                    return reserve(holder, register, key, value) ? Optional.of(key) : Optional.empty();
+                });
     }
 
     private void recordReservation(Connection connection, Holder holder) {

@@ -51,11 +51,24 @@ final class ReservingRegisters implements RegisterStore {
 
     @Override
     public long next(String counter) {
+        String ticket = takeTicket(counter);
+        return PrerequisiteRunner.call(() -> replicas.main().coordinator().nextNumber(holder, counter, ticket));
+    }
+
+    @Override
+    public Optional<String> issue(String register, String prefix, String value) {
+        String ticket = takeTicket(register);
+        Optional<String> key = PrerequisiteRunner.call(
+                () -> replicas.main().coordinator().issue(holder, register, prefix, value, ticket));
+        return key.isPresent() && used.putIfAbsent(register, key.get(), value) ? key : Optional.empty();
+    }
+
+    /** Returns the idempotency key of this case's next allocation. */
+    private String takeTicket(String counter) {
         for (int nth = 1; ; nth++) {
             String ticket = MainShardRegisters.keyOf(counter, holder.shard(), holder.filing(), nth);
             if (used.putIfAbsent(DefaultShardCoordinator.ALLOCATIONS, ticket, "used")) {
-                return PrerequisiteRunner.call(
-                        () -> replicas.main().coordinator().nextNumber(holder, counter, ticket));
+                return ticket;
             }
         }
     }

@@ -3,6 +3,7 @@ package org.chancery.engine.shard;
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Permission.Check.NODE;
 
+import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Command;
@@ -29,6 +30,11 @@ public interface ShardCoordinator {
     @Permission(NODE)
     @Command(value = "shards.next-number", onRetry = "nextNumber", readYourWrites = false)
     long nextNumber(Holder holder, String counter, String ticket);
+
+    /** Combines {@link #nextNumber} and {@link #reserve} in one record, for {@link org.chancery.engine.RegisterStore#issue}. */
+    @Permission(NODE)
+    @Command(value = "shards.issue", onRetry = "issue", readYourWrites = false)
+    Optional<String> issue(Holder holder, String register, String prefix, String value, String ticket);
 
     /**
      * Identifies a case in a way that is stable across retries of its submission.

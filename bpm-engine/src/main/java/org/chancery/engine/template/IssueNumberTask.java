@@ -1,7 +1,6 @@
 package org.chancery.engine.template;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,11 +32,10 @@ public record IssueNumberTask(String register, String prefix, String numberIn) i
         if (owner.filter(context.caseNumber()::equals).isPresent()) {
             return;
         }
-        String number =
-                prefix + String.format(Locale.ROOT, "%06d", context.registers().next(name));
-        if (!context.registers().putIfAbsent(name, number, context.caseNumber())) {
-            throw new IllegalStateException("the register " + register + " already contains this number");
-        }
+        String number = context.registers()
+                .issue(name, prefix, context.caseNumber())
+                .orElseThrow(
+                        () -> new IllegalStateException("the register " + register + " already contains this number"));
         context.setVariable(numberIn, number);
     }
 
