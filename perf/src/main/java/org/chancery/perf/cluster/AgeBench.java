@@ -9,19 +9,22 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
+import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.SampleSummary;
 import org.chancery.perf.Timing;
 import org.chancery.perf.faults.ChildJvms;
 
 /**
  * {@code ./chancery bench age}: compares a node that has closed many cases with one that has closed none (I10). Both have
- * the same number of open cases.
+ * the same number of open cases. Each closed case has personal data.
  */
 public record AgeBench(Path directory, int closed, int open) {
 
     private static final PrintStream OUT = System.out;
     private static final int CLIENTS = 8;
-    private static final int BLOCK_SECONDS = 30;
+    private static final int BLOCK_SECONDS = 20;
+    private static final int FILL_SECONDS = 60;
+    private static final int WARM_UP_SECONDS = 300;
     private static final int ROUNDS = 3;
     private static final int IDLE_SECONDS = 90;
 
@@ -41,8 +44,9 @@ public record AgeBench(Path directory, int closed, int open) {
             fill(launcher, "old", closed);
             DataFiles.deleteRecursively(directory.resolve("new"));
             fill(launcher, "new", 0);
-            Footprint young = measure(launcher, "new");
-            Footprint old = measure(launcher, "old");
+            List<Footprint> footprints = measure(launcher, List.of("new", "old"));
+            Footprint young = footprints.getFirst();
+            Footprint old = footprints.getLast();
             OUT.printf("%n%-24s %10s %10s %7s%n", "with " + open + " open cases", "new", "old", "ratio");
             compare("start time, s", young.startSeconds(), old.startSeconds(), missed);
             compare("heap, MB", young.heapMegabytes(), old.heapMegabytes(), missed);
@@ -68,34 +72,43 @@ public record AgeBench(Path directory, int closed, int open) {
             return;
         }
         ComparedSystem node = launcher.startSingleNode(name);
-        node.target().send(0, "start " + BenchModel.PERMIT + " " + CLIENTS + " " + open);
-        if (!node.target().send(0, "open").equals(Integer.toString(open))) {
-            throw new IOException(name + " does not have " + open + " open cases");
-        }
         long before = node.bytes();
         long done = 0;
         while (done < cases) {
-            ComparedSystem.Block block = node.run(BenchModel.PARALLEL, CLIENTS, 2 * BLOCK_SECONDS, 0);
+            ComparedSystem.Block block = node.run(BenchModel.PERSONAL, 2 * CLIENTS, FILL_SECONDS, 0);
             done += block.cases();
             OUT.printf(
                     "  %d closed cases, %.1f a second, %d bytes each%n",
                     done, block.perSecond(), (node.bytes() - before) / done);
         }
+        node.target().send(0, "start " + BenchModel.PERMIT + " " + CLIENTS + " " + open);
+        if (!node.target().send(0, "open").equals(Integer.toString(open))) {
+            throw new IOException(name + " does not have " + open + " open cases");
+        }
         node.settle();
         stop(node);
     }
 
-    private static Footprint measure(BenchSystemLauncher launcher, String name) throws Exception {
-        double[] starts = new double[ROUNDS];
-        ComparedSystem node = null;
+    /** Starts the nodes in turn, and lets them idle together, so that a change in the machine's speed affects both. */
+    private static List<Footprint> measure(BenchSystemLauncher launcher, List<String> names) throws Exception {
+        double[][] starts = new double[names.size()][ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
-            if (node != null) {
+            for (int i = 0; i < names.size(); i++) {
+                long start = System.nanoTime();
+                ComparedSystem node = launcher.startSingleNode(names.get(i));
+                starts[i][round] = Timing.secondsSince(start);
                 stop(node);
             }
-            long start = System.nanoTime();
-            node = launcher.startSingleNode(name);
-            starts[round] = Timing.secondsSince(start);
         }
+        return ParallelTasks.run(
+                names.size(),
+                names.size(),
+                i -> measureIdle(
+                        launcher.startSingleNode(names.get(i)),
+                        SampleSummary.of(starts[i]).median()));
+    }
+
+    private static Footprint measureIdle(ComparedSystem node, double startSeconds) throws Exception {
         TimeUnit.SECONDS.sleep(2 * IDLE_SECONDS); // until the first scans are done and compiled
         double cpu = node.target().cpuSeconds();
         TimeUnit.SECONDS.sleep(IDLE_SECONDS);
@@ -103,10 +116,7 @@ public record AgeBench(Path directory, int closed, int open) {
         double heap = Long.parseLong(node.target().send(0, "heap")) / 1e6;
         stop(node);
         return new Footprint(
-                SampleSummary.of(starts).median(),
-                heap,
-                idle,
-                ComparedSystem.size(node.data().resolve("engine/h2")) / 1e6);
+                startSeconds, heap, idle, ComparedSystem.size(node.data().resolve("engine/h2")) / 1e6);
     }
 
     private static void compare(String measure, double young, double old, List<String> missed) {
@@ -116,25 +126,26 @@ public record AgeBench(Path directory, int closed, int open) {
         }
     }
 
-    /** The new node has the cases of its warm-up by then. */
+    /** Both nodes get the same warm-up, so the new one has closed a few thousand cases too. */
     private static double compareThroughput(ComparedSystem young, ComparedSystem old)
             throws IOException, InterruptedException {
-        for (ComparedSystem node : List.of(young, old)) {
-            new JitWarmUp(JitWarmUp.DEFAULT_MAX_DURATION, OUT).run(node.target(), () -> perSecond(node));
-        }
+        ParallelTasks.run(2, 2, i -> List.of(young, old).get(i).run(BenchModel.PERSONAL, CLIENTS, WARM_UP_SECONDS, 0));
         List<Double> youngRates = new ArrayList<>();
         List<Double> oldRates = new ArrayList<>();
         for (int round = 0; round < 2 * ROUNDS; round++) {
-            youngRates.add(perSecond(young));
-            oldRates.add(perSecond(old));
+            for (ComparedSystem node : round % 2 == 0 ? List.of(young, old) : List.of(old, young)) {
+                (node == old ? oldRates : youngRates).add(perSecond(node));
+            }
         }
         SampleSummary ratio = SampleSummary.ofRatios(oldRates, youngRates);
-        OUT.printf("throughput, old ÷ new: %s%n", ratio);
+        OUT.printf(
+                "cases per second: new %s, old %s; old ÷ new %s%n",
+                SampleSummary.of(youngRates), SampleSummary.of(oldRates), ratio);
         return ratio.median();
     }
 
     private static double perSecond(ComparedSystem node) throws IOException, InterruptedException {
-        return node.run(BenchModel.PARALLEL, CLIENTS, BLOCK_SECONDS, 0).perSecond();
+        return node.run(BenchModel.PERSONAL, CLIENTS, BLOCK_SECONDS, 0).perSecond();
     }
 
     private static double secondsToAlarm(BenchTarget node) throws IOException, InterruptedException {

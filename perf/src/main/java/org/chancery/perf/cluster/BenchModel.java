@@ -17,7 +17,10 @@ enum BenchModel {
     PARALLEL("parallel.bpmn", "empty.form"),
 
     /** Twenty variables, a decision table, five claimed user tasks and an external task: 13 transactions. */
-    PERMIT("permit.bpmn", "risk.dmn", "apply.form", "decide.form");
+    PERMIT("permit.bpmn", "risk.dmn", "apply.form", "decide.form"),
+
+    /** Like {@link #PARALLEL}, with personal data of two new people. Each gets a subject key. */
+    PERSONAL("personal.bpmn", "people.form", "empty.form");
 
     static final String GROUP = "office";
     static final String TOPIC = "issue";
@@ -65,6 +68,9 @@ enum BenchModel {
     /** Starts a case and leaves it open. */
     String start(Client client, long serial) {
         Map<String, Object> variables = new HashMap<>();
+        if (this == PERSONAL) {
+            variables.putAll(Map.of("name", "Applicant " + serial, "agent", "Agent " + serial));
+        }
         for (int i = 0; this == PERMIT && i < 8; i++) {
             variables.put("text" + i, "text " + i + " of case " + serial % 1_000_000);
             if (i < 6) {
@@ -78,7 +84,7 @@ enum BenchModel {
     /** @param completionNanos receives the duration of each completion of a user task */
     void runCase(Client client, long serial, LongConsumer completionNanos) {
         String caseId = start(client, serial);
-        if (this == PARALLEL) {
+        if (this != PERMIT) {
             List<String> tasks = client.findTasks(caseId);
             complete(client, tasks.get(0), Map.of(), completionNanos);
             complete(client, tasks.get(1), Map.of(), completionNanos);

@@ -76,7 +76,7 @@ public record PeerBench(
         ComparedSystem peer = launcher.startOperaton(cluster ? REPLICAS : 0);
         out.printf("%d clients, %d rounds of alternating %d s blocks%n", clients, rounds, seconds);
         double lowest = Double.MAX_VALUE;
-        for (BenchModel model : BenchModel.values()) {
+        for (BenchModel model : List.of(BenchModel.PARALLEL, BenchModel.PERMIT)) {
             lowest = Math.min(lowest, compare(model, new Side(ours), new Side(peer)));
         }
         if (cluster) {

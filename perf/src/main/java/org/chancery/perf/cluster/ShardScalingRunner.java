@@ -82,14 +82,16 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
     }
 
     private void print(List<Row> rows) {
-        String format = "%6s %22s %18s %7s %14s %26s %26s %18s%n";
+        String format = "%6s %22s %18s %7s %14s %14s %16s %26s %26s %18s%n";
         out.printf(
                 format,
                 "shards",
                 "transitions/s",
                 "÷ one",
                 "busy %",
+                "submit p50/p99",
                 "claim p50/p99",
+                "complete p50/p99",
                 "CPU ms/transition",
                 "without idle shards",
                 "÷ one");
@@ -101,7 +103,9 @@ record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int s
                     row.stats().perSecond(),
                     row.stats().ratioTo(baseline.stats()),
                     Math.round(SampleSummary.of(row.busyPercent()).median()),
+                    ThroughputStats.formatPercentiles(row.stats().latencies(ClientAction.SUBMIT)),
                     ThroughputStats.formatPercentiles(row.stats().latencies(ClientAction.CLAIM)),
+                    ThroughputStats.formatPercentiles(row.stats().latencies(ClientAction.COMPLETE)),
                     row.stats().cpuMillis(),
                     SampleSummary.of(row.netCpuMillis()),
                     SampleSummary.ofRatios(row.netCpuMillis(), baseline.netCpuMillis()));
