@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Optional;
 import org.chancery.audit.conformance.CheckerStateStore;
+import org.chancery.audit.witness.CheckerRecordIndex.Location;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
@@ -33,6 +35,7 @@ final class CheckerRecordFile implements Closeable {
     /** A file is compacted when more than half of it, and more than this, is obsolete. */
     private static final long MIN_GARBAGE_BYTES = 1 << 20;
 
+    private static final int MAX_VALUE_BYTES = 256 << 20;
     private static final int BUFFER_BYTES = 1 << 16;
 
     /**
@@ -41,6 +44,8 @@ final class CheckerRecordFile implements Closeable {
      * @param digest SHA-256 of its first {@code length} bytes
      */
     record Extent(String file, long length, Hash digest) {}
+
+    private record StoredValue(Location location, byte[] key, byte[] payload) {}
 
     private final Path file;
     private final DiskIo disk;
@@ -99,7 +104,7 @@ final class CheckerRecordFile implements Closeable {
                     throw new IOException(file + " is damaged at byte " + length);
                 }
                 byte[] key = data.readNBytes(CheckerRecordIndex.KEY_BYTES);
-                addToIndex(key, data.readNBytes(payload));
+                addToIndex(key, find(key), encode(key, data.readNBytes(payload)));
             }
         }
         if (!extent().digest().equals(extent.digest())) {
@@ -107,34 +112,51 @@ final class CheckerRecordFile implements Closeable {
         }
     }
 
-    private void addToIndex(byte[] key, byte[] payload) {
-        CheckerRecordIndex.Location location =
-                new CheckerRecordIndex.Location(length, payload.length, CheckerRecordIndex.checksum(payload));
-        liveBytes += HEADER_BYTES
-                + payload.length
-                - index.put(key, location)
-                        .map(old -> HEADER_BYTES + old.length())
-                        .orElse(0);
-        length += HEADER_BYTES + payload.length;
+    private void addToIndex(byte[] key, Optional<StoredValue> previous, byte[] record) {
+        index.put(key, previous.map(StoredValue::location), new Location(length, CheckerRecordIndex.checksum(record)));
+        liveBytes += record.length
+                - previous.map(old -> HEADER_BYTES + old.payload().length).orElse(0);
+        length += record.length;
+    }
+
+    private static byte[] encode(byte[] key, byte[] payload) {
+        return ByteBuffer.allocate(HEADER_BYTES + payload.length)
+                .putInt(payload.length)
+                .put(key)
+                .put(payload)
+                .array();
     }
 
     /** Returns the latest value stored under this name. */
     synchronized Optional<byte[]> get(String name) {
-        return index.get(CheckerRecordIndex.key(name)).map(this::readValue);
+        return find(CheckerRecordIndex.key(name)).map(StoredValue::payload);
     }
 
-    private byte[] readValue(CheckerRecordIndex.Location location) {
-        byte[] payload = new byte[location.length()];
+    private Optional<StoredValue> find(byte[] key) {
+        return index.findCandidates(key).stream()
+                .map(this::read)
+                .filter(stored -> Arrays.equals(stored.key(), key))
+                .findFirst();
+    }
+
+    private StoredValue read(Location location) {
         try {
-            in.seek(location.offset() + HEADER_BYTES);
-            in.readFully(payload);
+            byte[] header = new byte[HEADER_BYTES];
+            in.seek(location.offset());
+            in.readFully(header);
+            int size = ByteBuffer.wrap(header).getInt();
+            if (size >= 0 && size <= Math.min(MAX_VALUE_BYTES, length - location.offset() - HEADER_BYTES)) {
+                byte[] key = Arrays.copyOfRange(header, Integer.BYTES, HEADER_BYTES);
+                byte[] payload = new byte[size];
+                in.readFully(payload);
+                if (CheckerRecordIndex.checksum(encode(key, payload)) == location.checksum()) {
+                    return new StoredValue(location, key, payload);
+                }
+            }
         } catch (IOException e) {
             throw new LedgerException.Unavailable("The checker state in " + file + " cannot be read", e);
         }
-        if (CheckerRecordIndex.checksum(payload) != location.checksum()) {
-            throw new CheckerStateStore.StateMismatchException(file + " was altered at byte " + location.offset());
-        }
-        return payload;
+        throw new CheckerStateStore.StateMismatchException(file + " was altered at byte " + location.offset());
     }
 
     /** Stores a value without syncing. */
@@ -143,14 +165,11 @@ final class CheckerRecordFile implements Closeable {
     }
 
     private void put(byte[] key, byte[] payload) {
-        if (broken || payload.length > CheckerRecordIndex.MAX_LENGTH || length > CheckerRecordIndex.MAX_OFFSET) {
+        if (broken || payload.length > MAX_VALUE_BYTES || length > CheckerRecordIndex.MAX_OFFSET) {
             throw new LedgerException.Unavailable("No more checker state can be stored in " + file);
         }
-        byte[] record = ByteBuffer.allocate(HEADER_BYTES + payload.length)
-                .putInt(payload.length)
-                .put(key)
-                .put(payload)
-                .array();
+        Optional<StoredValue> previous = find(key);
+        byte[] record = encode(key, payload);
         try {
             out.write(record);
         } catch (IOException e) {
@@ -158,7 +177,7 @@ final class CheckerRecordFile implements Closeable {
             throw new LedgerException.Unavailable("Cannot store checker state in " + file, e);
         }
         digest.update(record);
-        addToIndex(key, payload);
+        addToIndex(key, previous, record);
     }
 
     /** Truncates a partly written record. */
@@ -206,11 +225,9 @@ final class CheckerRecordFile implements Closeable {
                 }
                 byte[] key = data.readNBytes(CheckerRecordIndex.KEY_BYTES);
                 byte[] payload = data.readNBytes(size);
-                Optional<CheckerRecordIndex.Location> latest = index.get(key);
-                if (latest.isPresent() && latest.get().offset() == offset) {
-                    if (latest.get().checksum() != CheckerRecordIndex.checksum(payload)) {
-                        throw new CheckerStateStore.StateMismatchException(file + " was altered at byte " + offset);
-                    }
+                // An altered record is not copied, which the count below reveals.
+                if (index.findCandidates(key)
+                        .contains(new Location(offset, CheckerRecordIndex.checksum(encode(key, payload))))) {
                     target.put(key, payload);
                 }
                 offset += HEADER_BYTES + size;

@@ -43,7 +43,7 @@ final class ConformanceWorker implements AutoCloseable {
     private volatile Optional<Progress> progress = Optional.empty();
     private Optional<Task> pending = Optional.empty();
     private Optional<Task> failed = Optional.empty();
-    private boolean closed;
+    private volatile boolean closed;
 
     private record Task(TreeHead cosigned, LogView log) {}
 
@@ -172,8 +172,8 @@ final class ConformanceWorker implements AutoCloseable {
         if (!permanent) {
             scheduleRetry(task);
         }
-        if (repeated) {
-            return; // already logged
+        if (repeated || closed) {
+            return; // already logged, or the log was closed under a long check
         }
         LOG.error(
                 "{} could not issue a statement for the first {} entries; it retries unless the store is damaged",

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.DiskIo;
 import org.chancery.ledger.log.FileSigningKey;
@@ -96,6 +98,33 @@ class CheckerRecordFileTest {
         try (CheckerRecordFile again = snapshotStore(directory).openRecords(extent)) {
             assertThat(again.get("a").orElseThrow()).containsExactly(1);
             assertThat(again.get("b").orElseThrow()).containsExactly(3);
+        }
+    }
+
+    @Test
+    void namesWithTheSameTagKeepTheirOwnValues() throws IOException {
+        String first = "case 11761";
+        String second = "case 29193";
+        CheckerRecordIndex index = new CheckerRecordIndex();
+        index.put(CheckerRecordIndex.key(first), Optional.empty(), new CheckerRecordIndex.Location(0, 0));
+        assertThat(index.findCandidates(CheckerRecordIndex.key(second)))
+                .as("the tags collide")
+                .hasSize(1);
+
+        CheckerSnapshotStore store = snapshotStore(temp.resolve("judge"));
+        try (CheckerRecordFile records = store.createRecords();
+                CheckerRecordFile compacted = store.createRecords()) {
+            records.put(first, new byte[] {1});
+            assertThat(records.get(second)).isEmpty();
+            records.put(second, new byte[] {2});
+            records.put(second, new byte[] {3});
+            records.copyTo(compacted);
+            try (CheckerRecordFile reopened = store.openRecords(records.sync())) {
+                for (CheckerRecordFile file : List.of(records, compacted, reopened)) {
+                    assertThat(file.get(first).orElseThrow()).containsExactly(1);
+                    assertThat(file.get(second).orElseThrow()).containsExactly(3);
+                }
+            }
         }
     }
 }

@@ -22,16 +22,13 @@ class CheckerRecordIndexTest {
         for (int i = 0; i < PUTS; i++) {
             String name = "case " + random.nextInt(PUTS);
             CheckerRecordIndex.Location location = new CheckerRecordIndex.Location(
-                    random.nextLong(CheckerRecordIndex.MAX_OFFSET + 1),
-                    random.nextInt(CheckerRecordIndex.MAX_LENGTH + 1),
-                    random.nextLong());
-            assertThat(index.put(CheckerRecordIndex.key(name), location))
-                    .isEqualTo(Optional.ofNullable(expected.put(name, location)));
+                    random.nextLong(CheckerRecordIndex.MAX_OFFSET + 1), random.nextLong());
+            index.put(CheckerRecordIndex.key(name), Optional.ofNullable(expected.put(name, location)), location);
         }
         assertThat(index.size()).isEqualTo(expected.size());
         expected.forEach((name, location) ->
-                assertThat(index.get(CheckerRecordIndex.key(name))).contains(location));
-        assertThat(index.get(CheckerRecordIndex.key("case x"))).isEmpty();
+                assertThat(index.findCandidates(CheckerRecordIndex.key(name))).contains(location));
+        assertThat(index.findCandidates(CheckerRecordIndex.key("case x"))).isEmpty();
     }
 
     /** A malicious log could choose case names that collide once encoded. */
