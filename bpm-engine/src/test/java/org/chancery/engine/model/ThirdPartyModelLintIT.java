@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /**
  * {@code ./chancery bench lint DIR}: runs the BPMN lint rules on third-party models, which are not part of this
  * project. Prints how many files each rule rejects, and writes every finding to {@code target/lint.txt} for manual
- * review. docs/reference/benchmarks.md lists the model sets and results. Without a directory, it checks the verdicts on
+ * review. docs/reference/component-benchmarks.md lists the model sets and results. Without a directory, it checks the verdicts on
  * the default {@link ThirdPartyModels}.
  */
 @Tag(Suite.INTEROP)
