@@ -10,12 +10,12 @@ public final class TestJvm {
 
     private TestJvm() {}
 
-    /** Returns the build's start-up, memory, key store and native access options, without the optimizing compiler. */
+    /** Returns the build's start-up, memory and key store options, without the optimizing compiler. */
     public static List<String> options() {
         List<String> options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        options.add("--enable-native-access=ALL-UNNAMED"); // as bin/chancery does
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option ->
-                        option.matches("-XX:.*(?<!GC)|-Xlog:pagesize.*|-Dkeystore.*|--enable-native-access.*"))
+                .filter(option -> option.matches("-XX:.*(?<!GC)|-Xlog:pagesize.*|-Dkeystore.*"))
                 .forEach(options::add);
         return options;
     }
