@@ -4,10 +4,14 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.InboxService.Condition;
+import org.chancery.engine.InboxService.Row;
+import org.chancery.engine.InboxService.Sort;
 import org.chancery.engine.InboxService.Urgency;
 import org.chancery.engine.InboxService.Value;
 import org.chancery.engine.inbox.IndexedTask.SegmentKey;
@@ -22,7 +26,12 @@ final class TaskIndexSegment {
 
     private record CachedSearch(String text, TaskIndexSegment matches) {}
 
-    private record UrgencyPartition(long from, long until, Map<Urgency, TaskIndexSegment> segments) {}
+    /** Results that are valid while no task's urgency changes. */
+    private record UrgencyPartition(
+            long from, long until, Map<Urgency, TaskIndexSegment> segments, Map<Sort, Row> firstRows) {}
+
+    /** Bounds the cache, because a request can name any column. */
+    private static final int MAX_CACHED_SORTS = 16;
 
     private final SegmentKey key;
     private final List<IndexedTask> tasks;
@@ -136,6 +145,24 @@ final class TaskIndexSegment {
 
     /** Caches the results until the urgency of a task changes. */
     TaskIndexSegment where(Urgency wanted, long nowMillis) {
+        return partition(nowMillis).segments().get(wanted);
+    }
+
+    /** Returns the first row in this order. The segment must not be empty. */
+    Row firstRow(Sort sort, long nowMillis) {
+        Map<Sort, Row> cached = partition(nowMillis).firstRows();
+        if (cached.size() > MAX_CACHED_SORTS) {
+            cached.clear();
+        }
+        return cached.computeIfAbsent(
+                sort,
+                order -> tasks.stream()
+                        .map(indexed -> indexed.toRow(nowMillis, Optional.empty()))
+                        .min(order.comparator())
+                        .orElseThrow());
+    }
+
+    private UrgencyPartition partition(long nowMillis) {
         UrgencyPartition cached = byUrgency;
         if (cached == null || nowMillis < cached.from() || nowMillis > cached.until()) {
             Map<Urgency, TaskIndexSegment> segments = new EnumMap<>(Urgency.class);
@@ -145,10 +172,10 @@ final class TaskIndexSegment {
             long until = tasks.stream()
                     .mapToLong(indexed -> indexed.urgencyStableUntil(nowMillis))
                     .reduce(Long.MAX_VALUE, Math::min);
-            cached = new UrgencyPartition(nowMillis, until, segments);
+            cached = new UrgencyPartition(nowMillis, until, segments, new ConcurrentHashMap<>());
             byUrgency = cached;
         }
-        return cached.segments().get(wanted);
+        return cached;
     }
 
     private static Predicate<IndexedTask> toPredicate(Condition condition) {

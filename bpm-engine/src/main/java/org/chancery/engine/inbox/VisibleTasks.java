@@ -33,6 +33,8 @@ final class VisibleTasks {
 
     private record RankedTask(IndexedTask indexed, Row row) {}
 
+    private record RankedSegment(VisibleSegment visible, Row firstRow) {}
+
     private final List<VisibleSegment> segments;
     private final PersonalDataBlindIndex blindIndex;
     private final long now;
@@ -67,9 +69,7 @@ final class VisibleTasks {
         Comparator<RankedTask> order = Comparator.comparing(RankedTask::row, sort.comparator());
         PriorityQueue<RankedTask> top = new PriorityQueue<>(order.reversed());
         boolean byUrgency = sort.equals(Sort.URGENCY);
-        int total = 0;
-        for (VisibleSegment visible : matching(filter).toList()) {
-            total += visible.segment().tasks().size();
+        for (VisibleSegment visible : firstSegments(filter, sort, wanted)) {
             for (IndexedTask indexed : visible.segment().tasks()) {
                 boolean full = top.size() >= wanted;
                 if (full && byUrgency && indexed.isDefinitelyAfter(top.element().indexed(), now)) {
@@ -91,7 +91,18 @@ final class VisibleTasks {
                         .limit(limit)
                         .map(RankedTask::row)
                         .toList(),
-                total);
+                count(filter));
+    }
+
+    /** The first n rows can only be in the n segments whose own first rows come first. */
+    private List<VisibleSegment> firstSegments(Filter filter, Sort sort, long rows) {
+        return matching(filter)
+                .filter(visible -> !visible.segment().tasks().isEmpty())
+                .map(visible -> new RankedSegment(visible, visible.segment().firstRow(sort, now)))
+                .sorted(Comparator.comparing(RankedSegment::firstRow, sort.comparator()))
+                .limit(rows)
+                .map(RankedSegment::visible)
+                .toList();
     }
 
     private Stream<VisibleSegment> matching(Filter filter) {

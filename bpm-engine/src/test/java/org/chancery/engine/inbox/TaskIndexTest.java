@@ -29,6 +29,11 @@ class TaskIndexTest {
     private static final Instant NOW = Instant.parse("2026-11-23T01:00:00Z");
     private static final Filter ALL = Filter.of(Scope.GROUPS);
     private static final int TASKS = 1_500;
+    private static final List<Sort> SORTS = List.of(
+            Sort.URGENCY,
+            new Sort(Sort.By.URGENCY, "", true),
+            new Sort(Sort.By.TITLE, "", false),
+            new Sort(Sort.By.COLUMN, "capital", true));
 
     private final Random random = new Random(31);
     private final TaskIndex index = new TaskIndex();
@@ -84,6 +89,14 @@ class TaskIndexTest {
         assertThat(visible.count(filter)).isEqualTo(rows.size());
         assertThat(visible.page(filter, Sort.URGENCY, 0, 25).rows())
                 .isEqualTo(rows.stream().limit(25).toList());
+        for (Sort sort : SORTS) { // with fewer rows than segments, some segments are skipped
+            assertThat(visible.page(filter, sort, 1, 2).rows())
+                    .isEqualTo(rows.stream()
+                            .sorted(sort.comparator())
+                            .skip(1)
+                            .limit(2)
+                            .toList());
+        }
         TaskIdSet now = visible.ids(filter);
         assertThat(now.equals(ids) && ids.equals(now)).isTrue();
         TaskIdSet earlier = listed.getOrDefault(filter, TaskIdSet.EMPTY);
