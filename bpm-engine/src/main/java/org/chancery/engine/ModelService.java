@@ -25,6 +25,10 @@ public interface ModelService {
     @Permission(NODE)
     List<Version> versions();
 
+    /** @throws EngineException.NotFound if there is no such process definition */
+    @Permission(NODE)
+    Version version(@RouteById String definitionId);
+
     /**
      * Validates and deploys files atomically. Any finding rejects the whole deployment, and unchanged files create no
      * new version.

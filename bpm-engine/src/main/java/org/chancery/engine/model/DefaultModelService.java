@@ -19,11 +19,13 @@ import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.RepositoryService;
+import org.operaton.bpm.engine.impl.ProcessDefinitionQueryImpl;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.repository.Deployment;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.repository.ProcessApplicationDeployment;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
+import org.operaton.bpm.engine.repository.ProcessDefinitionQuery;
 
 /** Provides the deployed models from the engine's repository. */
 public final class DefaultModelService implements ModelService {
@@ -54,7 +56,12 @@ public final class DefaultModelService implements ModelService {
 
     @Override
     public List<Service> services() {
-        return repository.createProcessDefinitionQuery().withoutTenantId().latestVersion().active().list().stream()
+        return list(repository
+                        .createProcessDefinitionQuery()
+                        .withoutTenantId()
+                        .latestVersion()
+                        .active())
+                .stream()
                 .flatMap(definition -> toService(definition).stream())
                 .sorted(Comparator.comparing(Service::key))
                 .toList();
@@ -77,12 +84,24 @@ public final class DefaultModelService implements ModelService {
 
     @Override
     public List<Version> versions() {
-        return repository.createProcessDefinitionQuery().list().stream()
+        return list(repository.createProcessDefinitionQuery()).stream()
                 .map(this::toVersion)
                 .sorted(Comparator.comparing(Version::deployedAt)
                         .thenComparing(Version::version)
                         .reversed())
                 .toList();
+    }
+
+    @Override
+    public Version version(String definitionId) {
+        return toVersion(requireDefinition(definitionId));
+    }
+
+    /** Unlike the query's own method, it does not parse each model to find its description. */
+    private List<ProcessDefinition> list(ProcessDefinitionQuery query) {
+        return transactions.run(connection -> Context.getCommandContext()
+                .getProcessDefinitionManager()
+                .findProcessDefinitionsByQueryCriteria((ProcessDefinitionQueryImpl) query, null));
     }
 
     private Version toVersion(ProcessDefinition definition) {
@@ -217,10 +236,8 @@ public final class DefaultModelService implements ModelService {
     }
 
     private ProcessDefinition requireDefinition(String definitionId) {
-        return Optional.ofNullable(repository
-                        .createProcessDefinitionQuery()
-                        .processDefinitionId(definitionId)
-                        .singleResult())
+        return list(repository.createProcessDefinitionQuery().processDefinitionId(definitionId)).stream()
+                .findFirst()
                 .orElseThrow(() -> new EngineException.NotFound("definition", definitionId));
     }
 }

@@ -16,6 +16,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelService;
 
 /** Shows the model, current position and history of a task's case in two tabs. Refreshes automatically. */
 public class CaseProgressPanel extends Section {
@@ -76,11 +77,8 @@ public class CaseProgressPanel extends Section {
                 .filter(token -> !elements.isPassive(token))
                 .map(token -> texts.elementName(definition, token, "", getLocale()))
                 .collect(Collectors.joining(", "));
-        model.setText(engine.models().versions().stream()
-                .filter(version -> version.definitionId().equals(definition))
-                .findFirst()
-                .map(version -> getTranslation("papers.model", current, version.key(), version.version()))
-                .orElse(current));
+        ModelService.Version version = engine.models().version(definition);
+        model.setText(getTranslation("papers.model", current, version.key(), version.version()));
         steps.removeAll();
         steps.add(new CaseHistoryList(
                 number, CaseView.NOW, definition, elements, latestSteps, texts, time, people, engine));

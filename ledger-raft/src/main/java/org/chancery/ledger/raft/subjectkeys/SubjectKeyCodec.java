@@ -16,6 +16,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -90,6 +91,23 @@ final class SubjectKeyCodec {
             keys.put(subject, key);
         }
         return keys;
+    }
+
+    /** Finds a key or tombstone in a valid block, without decoding the other subjects. */
+    static Optional<byte[]> findKey(byte[] block, String subject) throws IOException {
+        ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+        new DataOutputStream(encoded).writeUTF(subject);
+        byte[] wanted = encoded.toByteArray();
+        ByteBuffer entries = ByteBuffer.wrap(block);
+        for (int start = 0; start < block.length; ) {
+            int subjectEnd = start + Short.BYTES + Short.toUnsignedInt(entries.getShort(start));
+            int end = subjectEnd + 1 + Byte.toUnsignedInt(block[subjectEnd]);
+            if (Arrays.equals(block, start, subjectEnd, wanted, 0, wanted.length)) {
+                return Optional.of(Arrays.copyOfRange(block, subjectEnd + 1, end));
+            }
+            start = end;
+        }
+        return Optional.empty();
     }
 
     /** Writes one table. The caller supplies subjects in ascending order. */

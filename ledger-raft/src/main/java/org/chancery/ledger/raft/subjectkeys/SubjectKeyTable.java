@@ -253,9 +253,9 @@ public final class SubjectKeyTable {
     private Optional<byte[]> readSaved(String subject) {
         return Optional.ofNullable(blocksByFirstSubject.floorEntry(subject))
                 .map(Map.Entry::getValue)
-                .map(block -> {
+                .flatMap(block -> {
                     try {
-                        return SubjectKeyCodec.decodeBlock(read(block)).get(subject);
+                        return SubjectKeyCodec.findKey(read(block), subject);
                     } catch (IOException e) {
                         throw new LedgerException.Unavailable(block.file() + " cannot be read now: " + e, e);
                     }
