@@ -230,7 +230,10 @@ class CaseArchiveTest {
         engine.erasures().releaseLegalHold(OFFICER, first);
         listCases();
 
+        stop();
         editProjection("delete from ARCHIVED_CASE");
+        slowDownTheCheck();
+        start();
 
         assertThat(engine.erasures().holds(OFFICER, first, FOUNDER.personId()))
                 .anyMatch(hold -> hold.kind() == ErasureService.HoldKind.LEGAL_HOLD);
@@ -268,9 +271,7 @@ class CaseArchiveTest {
         listCases();
         stop();
         editProjection("update ARCHIVED_CASE set LEAF_ = " + firstArchive);
-        // makes the check slow enough for the change to come first
-        editProjection("with recursive n(i) as (select 1000 union all select i + 1 from n where i < 400000)"
-                + " insert into HISTORY_LEAF select i, 'x' from n");
+        slowDownTheCheck();
         start();
 
         new RetryingClient(LicenceNodeFixture.TIMEOUT)
@@ -417,6 +418,55 @@ class CaseArchiveTest {
     }
 
     @Test
+    void retryOpensNoSecondCaseRightAfterTheFirstWasDeletedFromTheProjection() throws Exception {
+        String number = archivedCase("a");
+        listCases();
+
+        editProjection("delete from CH_CASE");
+
+        assertThat(new RetryingClient(LicenceNodeFixture.TIMEOUT).call(() -> LicenceNodeFixture.submit(engine, "a")))
+                .isEqualTo(number);
+    }
+
+    @Test
+    void projectionRefusesAValueOfAnotherType() {
+        archivedCase("a");
+        listCases();
+
+        assertThatThrownBy(() -> editProjection("update CH_CASE set APPLICANT_ = cast(APPLICANT_ as blob)"))
+                .hasMessageContaining("cannot store BLOB");
+    }
+
+    @Test
+    void projectionWithoutItsHashIsRebuilt() throws Exception {
+        archivedCase("a");
+        List<Summary> cases = listCases();
+        stop();
+
+        editProjection("update POSITION set HASH_ = null");
+        start();
+
+        assertThat(listCases()).isEqualTo(cases);
+    }
+
+    @Test
+    void editThatFirstLocksTheProjectionIsRepaired() throws Exception {
+        String number = LicenceNodeFixture.submit(engine, "a");
+        String title = listCases().getFirst().title();
+
+        try (Connection editor = DriverManager.getConnection("jdbc:sqlite:" + projection())) {
+            editor.setAutoCommit(false);
+            Jdbc.update(editor, "update CH_CASE set TITLE_ = 'forged'");
+            close(number);
+            assertThatThrownBy(() -> engine.cases().list(AUDITOR, "", 0, 10))
+                    .isInstanceOf(EngineException.NotCurrent.class);
+            editor.commit();
+        }
+
+        awaitCondition("the rebuild", () -> listCases().getFirst().title().equals(title));
+    }
+
+    @Test
     void historyQueriesCoverOpenAndArchivedCasesAndSeeEveryWrite() {
         HistoryService history = engine.processEngine().getHistoryService();
         String archived = archivedCase("a");
@@ -482,6 +532,12 @@ class CaseArchiveTest {
         try (Connection sqlite = DriverManager.getConnection("jdbc:sqlite:" + projection())) {
             assertThat(Jdbc.update(sqlite, sql)).isPositive();
         }
+    }
+
+    /** Lets the test's next call come before the edit is found. */
+    private void slowDownTheCheck() throws SQLException {
+        editProjection("with recursive n(i) as (select 1000 union all select i + 1 from n where i < 400000)"
+                + " insert into HISTORY_LEAF select i, 'x' from n");
     }
 
     private long count(String table) throws SQLException {

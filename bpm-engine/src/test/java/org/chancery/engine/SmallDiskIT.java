@@ -93,6 +93,28 @@ class SmallDiskIT {
         }
     }
 
+    @Test
+    void projectionResumesAfterItsDiskWasFull(@TempDir Path other) throws Exception {
+        LicenceNodeFixture node = new LicenceNodeFixture(other);
+        EngineConfig config = node.config(LicenceBundles.bundle()).withDataDirectory(disk);
+        try (Engine engine = EngineNode.start(config, node.ledger, node.keys)) {
+            submit(engine, "a");
+            assertThat(engine.cases().list(FOUNDER, "", 0, 10)).hasSize(1);
+            Path filler = disk.resolve("filler");
+            assertThat(run("dd", "if=/dev/zero", "of=" + filler, "bs=1M"))
+                    .as("ends with a full disk")
+                    .isFalse();
+
+            submit(engine, "b");
+            assertThatThrownBy(() -> engine.cases().list(FOUNDER, "", 0, 10))
+                    .isInstanceOf(EngineException.NotCurrent.class);
+
+            Files.delete(filler);
+            assertThat(engine.cases().list(FOUNDER, "", 0, 10)).hasSize(2);
+            assertMatchesLedger(engine);
+        }
+    }
+
     private Engine start(LedgerNode ledgerNode) {
         return EngineNode.start(
                 new EngineConfig(

@@ -49,6 +49,8 @@ public final class ArchiveScheduler implements AutoCloseable {
             if (gate.isOpen()) {
                 tasks.forEach(Runnable::run);
             }
+        } catch (EngineException.NotCurrent e) { // usual while the ledger state loads
+            LOG.debug("Archiving will be retried", e);
         } catch (EngineException e) {
             LOG.info("Archiving will be retried: {}", e.toString());
         } catch (RuntimeException e) { // an uncaught exception would cancel later runs

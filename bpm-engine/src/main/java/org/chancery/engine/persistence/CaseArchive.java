@@ -112,6 +112,14 @@ public final class CaseArchive {
         return location.isPresent();
     }
 
+    /** Returns whether the projection knows an archive record of the case that this database has yet to reach. */
+    public boolean isAheadOfDatabase(String number) {
+        long applied = transaction.gate().appliedLeaves().watermark();
+        return locate("NUMBER_", number)
+                .filter(location -> location.leaf() >= applied)
+                .isPresent();
+    }
+
     private record Location(String root, String number, long leaf) {}
 
     private Optional<Location> locate(String column, String value) {

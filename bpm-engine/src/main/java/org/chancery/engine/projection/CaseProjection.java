@@ -50,7 +50,10 @@ public final class CaseProjection implements AutoCloseable {
     private static final int MAX_LEADER_LAG = 20 * BATCH_LEAVES;
     private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(2);
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(1);
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
+    /** Well below a day, because a node may be restarted every night. */
+    private static final Duration FIRST_VERIFY_DELAY = Duration.ofHours(4);
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Verification pauses for this long after each row, on average, which is about twice the time of the row. */
@@ -86,7 +89,7 @@ public final class CaseProjection implements AutoCloseable {
     private volatile ProjectionFile file;
     private volatile boolean verified;
     private volatile boolean closed;
-    private String loggedFailure;
+    private volatile String loggedFailure;
 
     /** @param appliedSize supplies the highest leaf that the database has applied, plus one */
     public CaseProjection(Ledger ledger, LongFunction<Optional<LeafChanges>> source, LongSupplier appliedSize) {
@@ -107,7 +110,9 @@ public final class CaseProjection implements AutoCloseable {
         long follow = FOLLOW_INTERVAL.toMillis();
         executors.getFirst().scheduleWithFixedDelay(this::follow, follow, follow, TimeUnit.MILLISECONDS);
         long daily = VERIFY_INTERVAL.toSeconds();
-        executors.getLast().scheduleWithFixedDelay(this::verify, daily, daily, TimeUnit.SECONDS);
+        executors
+                .getLast()
+                .scheduleWithFixedDelay(this::verify, FIRST_VERIFY_DELAY.toSeconds(), daily, TimeUnit.SECONDS);
         executors.getLast().scheduleWithFixedDelay(this::verifyOnce, 0, RETRY_INTERVAL.toSeconds(), TimeUnit.SECONDS);
     }
 
@@ -134,7 +139,7 @@ public final class CaseProjection implements AutoCloseable {
                 query);
     }
 
-    /** Returns false while the file may have been edited during the last stop. Nothing may then be changed on its word. */
+    /** Returns false while the file may have been edited while it was closed. Nothing may then be changed on its word. */
     public boolean isVerified() {
         return verified || path.isEmpty();
     }
@@ -144,7 +149,7 @@ public final class CaseProjection implements AutoCloseable {
         return new EngineException.NotCurrent(new IllegalStateException("the case projection is being verified"));
     }
 
-    /** Returns whether the file is being verified or rebuilt, so that another node should lead. Does not block. */
+    /** Returns whether the file is being verified or rebuilt, or cannot be written, so that another node should lead. Does not block. */
     public boolean isRecovering() {
         return !isVerified() || path.isPresent() && file != null && lag() > MAX_LEADER_LAG;
     }
@@ -177,7 +182,15 @@ public final class CaseProjection implements AutoCloseable {
         }
     }
 
+    /** After a power failure, the ledger's store lacks its last leaves until Raft has applied them again. */
+    private boolean isLedgerIncomplete() {
+        return appliedSize.getAsLong() > ledger.head().size();
+    }
+
     private ProjectionFile advanceTo(long size) {
+        if (file == null && isLedgerIncomplete()) { // a healthy file would seem to be ahead of the ledger
+            throw new EngineException.NotCurrent(new IllegalStateException("the ledger is behind the database"));
+        }
         long target = Math.min(size, ledger.head().size());
         long deadline = System.nanoTime() + QUERY_TIMEOUT.toNanos();
         while (System.nanoTime() < deadline && !closed) {
@@ -210,6 +223,7 @@ public final class CaseProjection implements AutoCloseable {
                 return Optional.empty();
             }
             closeFile(); // its buffers and its hash are ahead of its rows
+            verified = false; // opening it again would not reveal another program's edit
             if (!Objects.equals(loggedFailure, e.toString())) {
                 loggedFailure = e.toString();
                 LOG.error(
@@ -269,7 +283,7 @@ public final class CaseProjection implements AutoCloseable {
     }
 
     private void verifyOnce() {
-        if (!verified) {
+        if (!verified && loggedFailure == null && !isLedgerIncomplete()) {
             verify();
         }
     }
@@ -287,13 +301,22 @@ public final class CaseProjection implements AutoCloseable {
                     LockSupport.parkNanos(ROWS_PER_PAUSE * PAUSE_NANOS_PER_ROW);
                 }
             });
-            verified = true;
+            markVerified(current);
         } catch (SQLException | RuntimeException e) {
             if (isDamage(e)) {
                 discard(current, e);
             } else if (!closed) {
                 LOG.warn("The case projection could not be verified: {}", e.toString());
             }
+        }
+    }
+
+    private void markVerified(ProjectionFile checked) {
+        writeLock.lock();
+        try {
+            verified |= checked == file;
+        } finally {
+            writeLock.unlock();
         }
     }
 

@@ -63,6 +63,9 @@ final class ProjectionFile implements AutoCloseable {
     private volatile long archiveRecords;
     private volatile boolean closed;
 
+    /** True while this connection holds SQLite's write lock on a file that it found unchanged. */
+    private volatile boolean writing;
+
     /** @param path empty for a database in memory */
     ProjectionFile(Ledger ledger, Optional<Path> path) throws SQLException {
         this.ledger = ledger;
@@ -76,8 +79,11 @@ final class ProjectionFile implements AutoCloseable {
             requireExpectedSchema(writer);
             try (Statement statement = writer.createStatement();
                     ResultSet names = statement.executeQuery(
-                            "select name from sqlite_schema where type = 'table' and name <> 'POSITION'")) {
+                            "select name, sql from sqlite_schema where type = 'table' and name <> 'POSITION'")) {
                 while (names.next()) {
+                    if (!names.getString(2).endsWith("strict")) { // the hash does not cover the type of a value
+                        throw new IllegalStateException("declare " + names.getString(1) + " strict in projection.sql");
+                    }
                     tables.put(names.getString(1), new ProjectionTable(writer, names.getString(1)));
                 }
             }
@@ -153,6 +159,9 @@ final class ProjectionFile implements AutoCloseable {
             if (leaves < 1 || leaves > ledger.head().size()) {
                 throw new AlteredException("it is ahead of the ledger");
             }
+            if (row.getBytes(2) == null) {
+                throw new AlteredException("its hash is missing");
+            }
             ByteBuffer plain = ByteBuffer.wrap(
                     ledger.cipher().decrypt(ledger.leaf(leaves - 1).id(), row.getBytes(2)));
             if (plain.remaining() != RowSetHash.LENGTH) {
@@ -177,24 +186,33 @@ final class ProjectionFile implements AutoCloseable {
     /** Projects the leaves up to the target size in one transaction. */
     synchronized void advanceTo(long target, LongFunction<Optional<LeafChanges>> source) throws SQLException {
         requireUnchanged();
+        if (target > size) {
+            try (Statement statement = writer.createStatement()) {
+                statement.execute("delete from POSITION"); // takes the write lock, or fails if the file has changed
+                writing = true;
+                write(target, source);
+            } finally {
+                writing = false;
+            }
+        }
+        commit(Math.max(size, target));
+    }
+
+    private void write(long target, LongFunction<Optional<LeafChanges>> source) throws SQLException {
         for (long leaf = size; leaf < target; leaf++) {
             Optional<LeafChanges> changes = source.apply(leaf);
             if (changes.isPresent()) {
                 apply(leaf, changes.get());
             }
         }
-        if (target > size) {
-            for (ProjectionTable table : tables.values()) {
-                table.flush(hash);
-            }
-            try (PreparedStatement update = writer.prepareStatement("replace into POSITION values (0, ?, ?)")) {
-                update.setLong(1, target);
-                update.setBytes(
-                        2, ledger.cipher().encrypt(ledger.leaf(target - 1).id(), hash.bytes()));
-                update.executeUpdate();
-            }
+        for (ProjectionTable table : tables.values()) {
+            table.flush(hash);
         }
-        commit(Math.max(size, target));
+        try (PreparedStatement insert = writer.prepareStatement("insert into POSITION values (0, ?, ?)")) {
+            insert.setLong(1, target);
+            insert.setBytes(2, ledger.cipher().encrypt(ledger.leaf(target - 1).id(), hash.bytes()));
+            insert.executeUpdate();
+        }
     }
 
     private void apply(long leaf, LeafChanges changes) throws SQLException {
@@ -296,11 +314,20 @@ final class ProjectionFile implements AutoCloseable {
             if (closed) { // the path may name a new, incomplete file
                 throw new SQLException("the projection was closed");
             }
-            return query.run(reader);
+            T result = query.run(reader);
+            if (!writing) { // so a reader rarely waits for a batch
+                confirmUnchanged();
+            }
+            return result;
         } finally {
             idleReaders.add(reader);
             closeIdleReaders();
         }
+    }
+
+    private synchronized void confirmUnchanged() throws SQLException {
+        requireUnchanged();
+        writer.rollback(); // ends the snapshot, which would hide later changes
     }
 
     private void closeIdleReaders() throws SQLException {

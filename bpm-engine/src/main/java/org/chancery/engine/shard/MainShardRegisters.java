@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.RegisterStore;
 import org.chancery.engine.gate.RecordDigests;
-import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.register.RegisterRepository;
 
@@ -71,7 +71,8 @@ final class MainShardRegisters implements RegisterStore {
     private static boolean hasEnded(Connection shard, String submissionKey) {
         return new CaseRepository(shard)
                 .findByIdempotencyKey(submissionKey)
-                .flatMap(CaseEntity::endedAt)
+                .filter(found -> found.endedAt().isPresent())
+                .filter(ended -> !CaseArchive.of(shard).isAheadOfDatabase(ended.number()))
                 .isPresent();
     }
 
