@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.FileSystemDiskIo;
@@ -19,6 +20,7 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteErrorCode;
 
 /**
  * Stores one witness's latest certificate for each case, in a SQLite file. Callers must verify the signature of anything
@@ -33,9 +35,13 @@ final class CaseCertificateStore implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseCertificateStore.class);
 
+    private static final Set<SQLiteErrorCode> DAMAGE =
+            Set.of(SQLiteErrorCode.SQLITE_CORRUPT, SQLiteErrorCode.SQLITE_NOTADB);
+
     private final Path directory;
     private final String table;
     private Connection connection;
+    private volatile boolean damaged;
 
     CaseCertificateStore(Path directory) {
         this(directory, "certificate");
@@ -88,7 +94,7 @@ final class CaseCertificateStore implements AutoCloseable {
             }
             connection.setAutoCommit(true); // commits
         } catch (SQLException e) {
-            close();
+            closeAfter(e);
             throw new IOException(e.getMessage(), e);
         }
     }
@@ -118,9 +124,20 @@ final class CaseCertificateStore implements AutoCloseable {
             }
         } catch (SQLException | IOException e) {
             LOG.warn("The certificates in {} cannot be read: {}", directory, e.getMessage());
-            close();
+            closeAfter(e);
         }
         return values;
+    }
+
+    private void closeAfter(Exception failure) {
+        close();
+        damaged = failure instanceof SQLException sql
+                && DAMAGE.contains(SQLiteErrorCode.getErrorCode(sql.getErrorCode()));
+    }
+
+    /** Returns whether a call has found the file damaged since the last {@link #close} or other failure. */
+    boolean isDamaged() {
+        return damaged;
     }
 
     private Connection connect() throws SQLException, IOException {
@@ -150,6 +167,7 @@ final class CaseCertificateStore implements AutoCloseable {
             LOG.warn("The certificates in {} cannot be closed: {}", directory, e.getMessage());
         }
         connection = null;
+        damaged = false;
     }
 
     @Override

@@ -151,7 +151,8 @@ final class RemoteCertificateCache implements AutoCloseable {
 
     /** Finds a case's stored certificate. The caller's policy decides whether its signer is trusted. */
     Optional<CaseCertificateNote> find(String caseName) {
-        return accepted.find(caseName);
+        boolean retractionUnknown = rejected.find(caseName).isEmpty() && rejected.isDamaged();
+        return retractionUnknown ? Optional.empty() : accepted.find(caseName);
     }
 
     /** Finds a case's last rejected certificate, by any signer; it may be older than {@link #find}. */
@@ -173,6 +174,7 @@ final class RemoteCertificateCache implements AutoCloseable {
      */
     void poll(List<VerifierKey> keys, ConformanceStatement statement, PublishedLog published)
             throws RemoteWitnessException {
+        deleteIfDamaged();
         backfill();
         long deadline = System.nanoTime() + ROUND_TIMEOUT.toNanos();
         int requests = 0;
@@ -286,11 +288,26 @@ final class RemoteCertificateCache implements AutoCloseable {
                     witness.key().name(),
                     certificate.caseName(),
                     e);
-            synchronized (rejected) {
-                rejected.close();
-                accepted.deleteAll();
+            deleteAll();
+        }
+    }
+
+    private void deleteAll() throws IOException {
+        synchronized (rejected) {
+            rejected.close();
+            accepted.deleteAll();
+        }
+        nextBucket = 0;
+    }
+
+    private void deleteIfDamaged() throws RemoteWitnessException {
+        try {
+            if (accepted.isDamaged() || rejected.isDamaged()) {
+                deleteAll();
             }
-            nextBucket = 0;
+        } catch (IOException e) {
+            throw new RemoteWitnessException(
+                    "its damaged certificates in " + accepted + " cannot be deleted: " + e.getMessage());
         }
     }
 

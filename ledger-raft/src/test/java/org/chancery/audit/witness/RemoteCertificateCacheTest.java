@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.conformance.ConformanceStatement;
@@ -141,6 +142,26 @@ class RemoteCertificateCacheTest {
             assertThat(node.certificationStatus("c", 0).isCertified())
                     .as("altered on the disk")
                     .isFalse();
+            await(() -> node.certificationStatus("c", 0).isCertified());
+        }
+    }
+
+    @Test
+    void damagedCertificateFileIsReplaced() throws Exception {
+        court.certify(court.statement("c", 0, 0, "followed"));
+        try (ConformanceCollector node = startNode()) {
+            await(() -> node.certificationStatus("c", 0).isCertified());
+        }
+
+        try (Stream<Path> files = Files.walk(temp.resolve("kept"))) {
+            Files.write(
+                    files.filter(file -> file.endsWith(CaseCertificateStore.FILE))
+                            .findFirst()
+                            .orElseThrow(),
+                    new byte[8_192]);
+        }
+
+        try (ConformanceCollector node = startNode()) {
             await(() -> node.certificationStatus("c", 0).isCertified());
         }
     }
