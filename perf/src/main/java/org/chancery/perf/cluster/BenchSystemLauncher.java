@@ -89,11 +89,11 @@ final class BenchSystemLauncher {
     }
 
     private List<String> comparedCommand(List<String> arguments) {
-        return ChildJvms.command(directory, ComparedNode.class, jvmOptions, arguments);
+        return ChildJvms.command(ComparedNode.class, jvmOptions, arguments);
     }
 
     List<String> command(List<String> arguments) {
-        return ChildJvms.command(directory, LoadTestNode.class, jvmOptions, arguments);
+        return ChildJvms.command(LoadTestNode.class, jvmOptions, arguments);
     }
 
     private static boolean isResponding(Path socket) {

@@ -66,8 +66,7 @@ public final class RestartBench {
                 "-D" + EngineVariant.JOBS_PROPERTY + "=true",
                 "-D" + EngineVariant.START_TIME_PROPERTY + "=" + firstRunStart(directory)));
         BenchResources.runWith(resources -> {
-            MultiProcessCluster.Program onH2 =
-                    nodeArguments -> ChildJvms.command(directory, main, jvmOptions, nodeArguments);
+            MultiProcessCluster.Program onH2 = nodeArguments -> ChildJvms.command(main, jvmOptions, nodeArguments);
             MultiProcessCluster.Program program =
                     postgres ? withPostgres(resources.open(PostgresServer::new), onH2) : onH2;
             MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, program));

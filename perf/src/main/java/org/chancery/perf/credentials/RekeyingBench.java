@@ -68,10 +68,7 @@ public final class RekeyingBench {
     /** Returns the targets that were missed. */
     public static List<String> run(Path directory, int keys) throws IOException, InterruptedException {
         ProcessBuilder node = new ProcessBuilder(ChildJvms.command(
-                        directory,
-                        RekeyingBench.class,
-                        List.of("-Xmx3g"),
-                        List.of(directory.toString(), Integer.toString(keys))))
+                        RekeyingBench.class, List.of("-Xmx3g"), List.of(directory.toString(), Integer.toString(keys))))
                 .redirectErrorStream(true);
         Process first = node.start();
         long start;

@@ -29,33 +29,30 @@ public final class ChildJvms {
 
     private ChildJvms() {}
 
-    /** @param directory the directory for the shared class data archive */
-    static List<String> command(Path directory, Class<?> main, List<String> arguments) {
-        return command(directory, main, LIGHTWEIGHT_OPTIONS, arguments);
+    static List<String> command(Class<?> main, List<String> arguments) {
+        return command(main, LIGHTWEIGHT_OPTIONS, arguments);
     }
 
     /** @param jvmOptions the JVM options */
-    public static List<String> command(Path directory, Class<?> main, List<String> jvmOptions, List<String> arguments) {
-        String classPath = classPath();
+    public static List<String> command(Class<?> main, List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 ChildProcesses.jdkTool("java"),
                 "-Dlogback.configurationFile=org/chancery/perf/faults/node-logback.xml",
                 "-Xlog:cds=off", // otherwise it logs every signed jar that it skips
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
-                classPath,
+                classPath(),
                 main.getName()));
         command.addAll(1, jvmOptions);
         command.addAll(1, inheritedOptions());
         command.addAll(arguments);
-        if (jvmOptions.equals(LIGHTWEIGHT_OPTIONS) && hasOnlyJars(classPath)) {
-            // JVM startup dominates a round, so the first JVM to exit writes a class archive for the others.
-            command.addAll(1, classArchiveOptions(directory.resolve(main.getSimpleName() + ".jsa")));
-        }
         return command;
     }
 
-    /** Returns options that write a class archive on exit and use it at startup, as {@code ./chancery run} does. */
+    /**
+     * Returns options that write a class archive on exit and use it at startup. Do not use them for a JVM that is always
+     * killed: it never writes the archive, and recording makes class loading three to five times slower.
+     */
     public static List<String> classArchiveOptions(Path archive) {
         return List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive);
     }
@@ -82,9 +79,9 @@ public final class ChildJvms {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** Returns whether all entries are jars, which class data sharing requires. */
-    private static boolean hasOnlyJars(String classPath) {
-        return Stream.of(classPath.split(File.pathSeparator)).allMatch(entry -> Files.isRegularFile(Path.of(entry)));
+    /** Returns whether the class path has only jars, which class data sharing requires. */
+    static boolean hasOnlyJars() {
+        return Stream.of(classPath().split(File.pathSeparator)).allMatch(entry -> Files.isRegularFile(Path.of(entry)));
     }
 
     /** Returns the jar or directory from which a class was loaded. */

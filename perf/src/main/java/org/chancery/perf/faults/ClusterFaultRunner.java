@@ -72,7 +72,7 @@ public final class ClusterFaultRunner {
         }
         if (missing.isPresent()) {
             log("skipped: a node on PostgreSQL, for the same reason");
-            return run(minDuration, Optional.empty(), MultiProcessCluster.faultTestNodes(directory));
+            return run(minDuration, Optional.empty(), MultiProcessCluster.faultTestNodes());
         }
         try (VirtualHosts hosts = new VirtualHosts(MultiProcessCluster.NODES, directory)) {
             return runOn(hosts, minDuration);
@@ -81,7 +81,7 @@ public final class ClusterFaultRunner {
 
     /** Runs PostgreSQL on its node's host, so that the node can reach it even when partitioned. */
     private List<String> runOn(VirtualHosts hosts, Duration minDuration) throws IOException, InterruptedException {
-        MultiProcessCluster.Program nodeProgram = MultiProcessCluster.faultTestNodes(directory);
+        MultiProcessCluster.Program nodeProgram = MultiProcessCluster.faultTestNodes();
         if (!Tool.POSTGRESQL.isAvailable()) {
             log("skipped: a node on PostgreSQL, since its server is not installed");
             return run(minDuration, Optional.of(hosts), nodeProgram);
@@ -123,17 +123,16 @@ public final class ClusterFaultRunner {
      */
     public List<String> rollingRestart(int times) throws IOException, InterruptedException {
         RequestTracker requests = new RequestTracker(2);
-        return runUnderLoad(
-                Optional.empty(), MultiProcessCluster.faultTestNodes(directory), requests, (cluster, clients) -> {
-                    for (int round = 0; round < times * MultiProcessCluster.NODES && violations.isEmpty(); round++) {
-                        restart(round % MultiProcessCluster.NODES, cluster, clients);
-                    }
-                    clients.close();
-                    log("%s", requests);
-                    if (requests.failed() > 0) {
-                        violations.add(requests.failed() + " requests failed despite a retry");
-                    }
-                });
+        return runUnderLoad(Optional.empty(), MultiProcessCluster.faultTestNodes(), requests, (cluster, clients) -> {
+            for (int round = 0; round < times * MultiProcessCluster.NODES && violations.isEmpty(); round++) {
+                restart(round % MultiProcessCluster.NODES, cluster, clients);
+            }
+            clients.close();
+            log("%s", requests);
+            if (requests.failed() > 0) {
+                violations.add(requests.failed() + " requests failed despite a retry");
+            }
+        });
     }
 
     private void restart(int node, MultiProcessCluster cluster, FaultTestWorkload clients)

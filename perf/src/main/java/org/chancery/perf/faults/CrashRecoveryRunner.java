@@ -115,7 +115,10 @@ public final class CrashRecoveryRunner {
     private int runNode(Path data, int round, List<String> arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(data.toString()));
         all.addAll(arguments);
-        List<String> command = ChildJvms.command(directory, CrashTestNode.class, all);
+        List<String> command = ChildJvms.command(CrashTestNode.class, all);
+        if (ChildJvms.hasOnlyJars()) { // starting the JVM dominates a round
+            command.addAll(1, ChildJvms.classArchiveOptions(directory.resolve("classes.jsa")));
+        }
         ProcessBuilder builder = new ProcessBuilder(command);
         server.ifPresent(
                 postgres -> builder.environment().put(CrashTestNode.DATABASE_ENV, postgres.url(databaseName(data))));

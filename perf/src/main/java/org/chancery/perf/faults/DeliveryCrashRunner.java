@@ -49,7 +49,7 @@ public final class DeliveryCrashRunner {
     public static List<String> run(Path directory, List<DeliveryCrashPoint> crashPoints, PrintStream out)
             throws IOException, InterruptedException {
         try (MultiProcessCluster cluster = MultiProcessCluster.launch(
-                directory, arguments -> ChildJvms.command(directory, DeliveryTestNode.class, arguments))) {
+                directory, arguments -> ChildJvms.command(DeliveryTestNode.class, arguments))) {
             cluster.addShard(ConsistencyChecker.EAST, ConsistencyChecker.EAST);
             DeliveryCrashRunner runner = new DeliveryCrashRunner(directory, cluster, out);
             for (DeliveryCrashPoint crashPoint : crashPoints) {

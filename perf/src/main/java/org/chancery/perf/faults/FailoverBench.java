@@ -25,8 +25,7 @@ public final class FailoverBench {
         List<Double> seconds;
         List<String> violations;
         ClientCallLog callLog = new ClientCallLog(directory.resolve("call-log"));
-        try (MultiProcessCluster cluster =
-                        MultiProcessCluster.launch(directory, MultiProcessCluster.faultTestNodes(directory));
+        try (MultiProcessCluster cluster = MultiProcessCluster.launch(directory, MultiProcessCluster.faultTestNodes());
                 FaultTestWorkload clients =
                         new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, 1, new RequestTracker(1), callLog)) {
             seconds = runKills(cluster, kills, callLog);

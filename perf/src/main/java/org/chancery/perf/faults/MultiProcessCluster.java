@@ -61,8 +61,8 @@ public final class MultiProcessCluster implements AutoCloseable {
     }
 
     /** Returns a program that runs {@link FaultTestNode}. */
-    static Program faultTestNodes(Path directory) {
-        return arguments -> ChildJvms.command(directory, FaultTestNode.class, arguments);
+    static Program faultTestNodes() {
+        return arguments -> ChildJvms.command(FaultTestNode.class, arguments);
     }
 
     /**
