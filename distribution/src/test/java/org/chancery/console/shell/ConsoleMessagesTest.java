@@ -19,6 +19,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.ClusterNodeService;
 import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.NotificationService;
 import org.chancery.engine.conformance.KnownEventTypes;
@@ -66,6 +68,17 @@ class ConsoleMessagesTest {
         assertThat(keys)
                 .isNotEmpty()
                 .filteredOn(key -> texts.find(key, Locale.ENGLISH).isEmpty())
+                .isEmpty();
+    }
+
+    @Test
+    void everyCaseEventOfAModuleHasATextInTheCaseHistory() {
+        MessageBundles texts = new MessageBundles(MessageBundles.installed());
+
+        assertThat(EngineModules.collect(EngineModule::caseEventTypes))
+                .isNotEmpty()
+                .filteredOn(
+                        type -> texts.find("transition." + type, Locale.ENGLISH).isEmpty())
                 .isEmpty();
     }
 
