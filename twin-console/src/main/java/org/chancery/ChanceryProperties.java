@@ -75,7 +75,7 @@ public record ChanceryProperties(
      * Retention periods.
      *
      * @param accessLogs how long sign-ins and reads of personal data stay in the database; at least 184 days
-     * @param notifications how long a notification is listed
+     * @param notifications how long a notification is listed; at least one day
      */
     public record Retention(
             @DefaultValue("1096d") Duration accessLogs,

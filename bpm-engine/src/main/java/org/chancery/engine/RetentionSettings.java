@@ -17,9 +17,16 @@ public record RetentionSettings(Duration accessLogs, Duration notifications) {
     public static final RetentionSettings DEFAULT = new RetentionSettings(Duration.ofDays(1_096), Duration.ofDays(366));
 
     public RetentionSettings {
-        if (accessLogs.compareTo(MIN_ACCESS_LOGS) < 0 || notifications.toDays() < 1) {
+        requireAtLeast("access-logs", accessLogs, MIN_ACCESS_LOGS);
+        requireAtLeast("notifications", notifications, Duration.ofDays(1));
+    }
+
+    private static void requireAtLeast(String setting, Duration period, Duration minimum) {
+        if (period.compareTo(minimum) < 0) {
             throw new IllegalArgumentException(
-                    "chancery.retention.access-logs must be 184 days or more, and .notifications one day or more");
+                    ("chancery.retention.%s is %d whole days, but must be at least %dd. Nothing was deleted."
+                                    + " Correct it in node.properties; d means days, and m minutes")
+                            .formatted(setting, period.toDays(), minimum.toDays()));
         }
     }
 }

@@ -26,7 +26,8 @@ final class ConfigurationPageGenerator {
 
             Settings are lines in `node.properties` in the data directory, or environment variables. \
             For a variable, use upper case, replace dots with underscores and remove hyphens: \
-            `chancery.operator-token` becomes `CHANCERY_OPERATORTOKEN`.
+            `chancery.operator-token` becomes `CHANCERY_OPERATORTOKEN`. \
+            A duration ends in `s`, `m` (minutes), `h` or `d`.
 
             Use the same settings for every command that opens the data directory. Keep them identical across a \
             cluster, except for each node's own paths, addresses and database. For Spring's profile, listener and \

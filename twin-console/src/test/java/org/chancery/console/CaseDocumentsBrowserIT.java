@@ -227,8 +227,10 @@ class CaseDocumentsBrowserIT {
         requestErasure.press("Enter");
         assertThat(officer.locator(".erasure-persons")).containsText("is under a legal hold, so");
         assertThat(officer.locator(".erasure-persons .primary")).hasCount(0);
-        screens.check(officer, "legal-hold", "en");
         hold.locator(".action").press("Enter");
+        assertThat(hold.getByText("Keep the hold")).isFocused();
+        screens.check(officer, "legal-hold", "en");
+        hold.locator(".primary").press("Enter");
         assertThat(hold.locator(".action")).hasText("Place a legal hold");
     }
 

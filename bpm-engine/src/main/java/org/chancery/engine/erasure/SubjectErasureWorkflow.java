@@ -25,6 +25,7 @@ import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.CommandIdContext;
 import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SubjectKeyStore;
@@ -149,6 +150,14 @@ public final class SubjectErasureWorkflow extends ErasureExecutor<SubjectErasure
             tryExecute(id);
             return id;
         });
+    }
+
+    /** Refuses an erasure that concerns a held case. Locks the case, so that no hold is placed meanwhile. */
+    public static void requireNoLegalHold(Connection connection, String caseNumber) {
+        new CaseRepository(connection).lock(caseNumber);
+        if (new LegalHoldRepository(connection).find(caseNumber).isPresent()) {
+            throw new EngineException.NotPermitted("erasure.legal-hold", Map.of("cases", caseNumber));
+        }
     }
 
     /** Returns the subject's erasure that was not declined. */

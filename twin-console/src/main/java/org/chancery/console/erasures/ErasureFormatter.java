@@ -100,7 +100,8 @@ public final class ErasureFormatter {
                 locale,
                 "legal-hold.active",
                 time.longDate(hold.at(), locale),
-                message(locale, "legal-hold.reason." + hold.reason()));
+                message(locale, "legal-hold.reason." + hold.reason()),
+                personName(hold.by(), locale));
     }
 
     String document(AffectedDocument document, Locale locale) {

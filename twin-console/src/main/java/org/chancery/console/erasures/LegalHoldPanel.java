@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.Widgets;
@@ -57,7 +58,16 @@ class LegalHoldPanel extends Div {
 
     private ActionButton showHold(LegalHold hold) {
         state.setText(formatter.legalHold(hold, getLocale()));
-        return button("legal-hold.release", () -> erasures.releaseLegalHold(CurrentUser.actor(), caseNumber));
+        return new ActionButton(getTranslation("legal-hold.release"), this::confirmRelease);
+    }
+
+    private void confirmRelease() {
+        controls.removeAll();
+        controls.add(new ConfirmationBanner(
+                getTranslation("legal-hold.release.question"),
+                getTranslation("legal-hold.release.warning"),
+                button("legal-hold.release", () -> erasures.releaseLegalHold(CurrentUser.actor(), caseNumber)),
+                new ActionButton(getTranslation("legal-hold.keep"), () -> show().focus())));
     }
 
     private ActionButton showForm() {

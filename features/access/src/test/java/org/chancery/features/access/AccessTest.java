@@ -324,7 +324,11 @@ class AccessTest {
         LogErasureService logs = engine.service(LogErasureService.class);
         String erasure = logs.request(OFFICER, number, carerIdentifier, ErasureService.LegalBasis.values()[0]);
         assertThat(logs.list(OFFICER).getFirst().target().item()).isEqualTo(carerIdentifier);
-        logs.confirm(new Actor("p-officer2", "office", OFFICER.roles(), Set.of()), erasure);
+        Actor secondOfficer = new Actor("p-officer2", "office", OFFICER.roles(), Set.of());
+        cases.placeLegalHold(OFFICER, number, ErasureService.HoldReason.AUDIT);
+        assertThatThrownBy(() -> logs.confirm(secondOfficer, erasure)).hasMessageContaining("erasure.legal-hold");
+        cases.releaseLegalHold(OFFICER, number);
+        logs.confirm(secondOfficer, erasure);
 
         assertThat(tracked(carer)).isEmpty();
         assertThat(ask(carerIdentifier, "", "allergies").refused()).containsKey("allergies");

@@ -4,7 +4,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings of credentials and seals. They must be the same on all nodes.
+ * Credential and seal settings. They must be the same on all nodes.
  *
  * @param issuer The deployment's public address, which credentials name as their issuer. Default: `chancery.mail.console`, or else this node on `localhost`.
  * @param keyStore A PKCS#12 file with the seals. Default: a built-in certification authority.

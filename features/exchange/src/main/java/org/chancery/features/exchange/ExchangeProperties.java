@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings of data exchange.
+ * Data exchange settings.
  *
  * @param secrets The directory with each endpoint's `NAME.secret`, and `NAME.p12` for mutual TLS. Default: `endpoints` in the data directory.
  * @param demoPeers The deployments of `demo federation` as `NAME=URL`, this one first. Only the demo profile reads it.

@@ -43,7 +43,10 @@ record DefaultLogErasureService(AccessContext context, SubjectErasureWorkflow er
 
     @Override
     public void confirm(Actor actor, String id) {
-        erasures.confirm(actor, id, (connection, target) -> {});
+        erasures.confirm(
+                actor,
+                id,
+                (connection, target) -> SubjectErasureWorkflow.requireNoLegalHold(connection, target.scope()));
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.locationtech.jts.io.ParseException;
 import org.locationtech.jts.io.WKTReader;
 
@@ -239,10 +240,11 @@ class TwinReadModelTest {
         });
     }
 
-    @Test
-    void historyExpiresAndThePresentStays(@TempDir Path other) {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200_000})
+    void historyExpiresAndThePresentStays(int segmentEvents, @TempDir Path other) {
         twin.close();
-        twin = TwinFixture.start(other, clock, 1);
+        twin = TwinFixture.start(other, clock, segmentEvents);
         twin.describe(List.of(LAMP));
         List<SensorReading> readings = new ArrayList<>();
         for (int day : new int[] {0, 100, 200, 500, 501}) {

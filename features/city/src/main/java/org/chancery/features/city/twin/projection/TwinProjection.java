@@ -3,6 +3,7 @@ package org.chancery.features.city.twin.projection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ final class TwinProjection {
     private UUID lastEntryId;
     private Instant recordedAt = Instant.EPOCH;
     private long segmentCost;
+    private boolean dayChanged;
 
     /** The latest entity snapshot, if it is still current. */
     private Optional<Long> entitySnapshot = Optional.empty();
@@ -120,6 +122,8 @@ final class TwinProjection {
     List<TwinEvent> apply(Leaf leaf, Ledger ledger) {
         List<TwinEvent> events = new ArrayList<>();
         readBatch(leaf, ledger).ifPresent(batch -> {
+            dayChanged |= recordedAt.isAfter(Instant.EPOCH)
+                    && batch.at().truncatedTo(ChronoUnit.DAYS).isAfter(recordedAt);
             recordedAt = batch.at().isAfter(recordedAt) ? batch.at() : recordedAt; // a new leader's clock may be behind
             batch.events().forEach(event -> events.add(personal.enforceFlag(event, leaf.index())));
             history.add(leaf.index(), recordedAt, events);
@@ -152,8 +156,9 @@ final class TwinProjection {
         return batch;
     }
 
+    /** The first entry of each day also ends a segment, so that the history of a quiet city expires too. */
     boolean isSegmentFull() {
-        return segmentCost >= segmentEvents;
+        return segmentCost >= segmentEvents || dayChanged;
     }
 
     void commitSegment() {
@@ -163,6 +168,7 @@ final class TwinProjection {
             history.commitSegment(
                     new Segment(size, lastEntryId, recordedAt, entitySnapshot.orElseThrow(), valueSnapshot));
             segmentCost = 0;
+            dayChanged = false;
         }
     }
 
