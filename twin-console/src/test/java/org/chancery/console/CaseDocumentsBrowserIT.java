@@ -231,7 +231,7 @@ class CaseDocumentsBrowserIT {
         assertThat(hold.getByText("Keep the hold")).isFocused();
         screens.check(officer, "legal-hold", "en");
         hold.locator(".primary").press("Enter");
-        assertThat(hold.locator(".action")).hasText("Place a legal hold");
+        assertThat(hold.locator(".action")).hasText(new String[] {"Place a legal hold"});
     }
 
     private static void attach(Page page, String name, byte[] content) {
