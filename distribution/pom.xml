@@ -60,6 +60,11 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>voting</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>access</artifactId>
       <version>${project.version}</version>
     </dependency>

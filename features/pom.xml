@@ -29,6 +29,7 @@
     <module>access</module>
     <module>exchange</module>
     <module>attestations</module>
+    <module>voting</module>
   </modules>
 
   <dependencies>

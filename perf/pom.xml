@@ -115,6 +115,17 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>voting</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>access</artifactId>
       <version>${project.version}</version>
       <exclusions>

@@ -2,6 +2,7 @@ package org.chancery.engine;
 
 import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Permission.Check.NODE;
 import static org.chancery.engine.Permission.Check.OBJECT;
 
 /**
@@ -27,4 +28,9 @@ public interface SideLedgerAdminService {
             denial = "ledgers.administrators-only")
     @Command("ledgers.add")
     void add(Actor actor, String name);
+
+    /** Like {@link #add}, for a module that needs a side ledger of its own. The record names no actor. */
+    @Permission(NODE)
+    @Command("ledgers.ensure")
+    void ensure(String name);
 }

@@ -36,6 +36,8 @@ public enum Tool {
     /** {@link #path} is the {@code age} command, with {@code age-keygen} beside it. */
     AGE("age", "apt-get install age", () -> program("age")),
 
+    BELENIOS("Belenios", "apt-get install belenios-tool", () -> program("belenios-tool")),
+
     HLEDGER("hledger", "apt-get install hledger", () -> program("hledger")),
 
     SUMO("SUMO", "apt-get install --no-install-recommends sumo", ToolLocator::sumo),

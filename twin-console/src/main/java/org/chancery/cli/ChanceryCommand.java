@@ -87,7 +87,9 @@ public final class ChanceryCommand {
                 .addSubcommand(new CommandLine(new MigrateCommand.Parent()).addSubcommand(new MigrateCommand(terminal)))
                 .addSubcommand(
                         new CommandLine(new FederationCommand.Parent()).addSubcommand(new FederationCommand(terminal)));
-        ServiceLoader.load(CommandExtension.class).forEach(feature -> cli.addSubcommand(feature.createCommand()));
+        for (CommandExtension feature : ServiceLoader.load(CommandExtension.class)) {
+            feature.parent().map(cli.getSubcommands()::get).orElse(cli).addSubcommand(feature.createCommand());
+        }
         return cli.addSubcommand(new HelpCommand())
                 .registerConverter(LogKeyAdmin.Officer.class, KeysCommand::parseOfficer)
                 .setCaseInsensitiveEnumValuesAllowed(true)

@@ -1,5 +1,6 @@
 package org.chancery.cli;
 
+import java.util.Optional;
 import picocli.CommandLine;
 
 /**
@@ -10,4 +11,9 @@ public interface CommandExtension {
 
     /** Creates the command. It writes to its command line's streams, and throws {@link CommandFailedException}. */
     CommandLine createCommand();
+
+    /** Returns the name of the built-in command below which it goes; by default none. */
+    default Optional<String> parent() {
+        return Optional.empty();
+    }
 }

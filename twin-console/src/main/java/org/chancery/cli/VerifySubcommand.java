@@ -11,6 +11,7 @@ import org.chancery.audit.VerifyOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -32,7 +33,8 @@ final class VerifySubcommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The files to verify.")
+    /** Not declared as required, because picocli would then also require it before a feature's subcommand. */
+    @Parameters(paramLabel = "FILE", description = "The files to verify; at least one.")
     private List<String> files;
 
     private final CliTerminal terminal;
@@ -55,6 +57,9 @@ final class VerifySubcommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (files == null) {
+            throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FILE'");
+        }
         Map<VerifyOption, List<String>> values = new EnumMap<>(VerifyOption.class);
         for (VerifyOption option : VerifyOption.values()) {
             values.put(option, spec.findOption(option.flag()).stringValues());

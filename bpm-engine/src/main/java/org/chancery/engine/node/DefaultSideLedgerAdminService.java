@@ -1,5 +1,6 @@
 package org.chancery.engine.node;
 
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,13 +45,21 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
         Actor.Role role = ownJournal ? Actor.Role.CITY_OPERATOR : Actor.Role.ADMINISTRATOR;
         BusinessTransition added =
                 transition(SideLedgerService.ADDED, describe(name)).with("role", role.name());
-        transactions.execute(actor, connection -> {
-            boolean inserted =
-                    new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
-            if (inserted) {
-                CaseEventRecorder.annotate(connection, added);
-            }
-        });
+        transactions.runAs(actor, connection -> recordOnce(connection, name, added));
+    }
+
+    @Override
+    public void ensure(String name) {
+        BusinessTransition added = transition(SideLedgerService.ADDED, describe(name));
+        transactions.run(connection -> recordOnce(connection, name, added));
+    }
+
+    private static boolean recordOnce(Connection connection, String name, BusinessTransition added) {
+        boolean inserted = new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
+        if (inserted) {
+            CaseEventRecorder.annotate(connection, added);
+        }
+        return inserted;
     }
 
     private Map<String, Object> describe(String name) {

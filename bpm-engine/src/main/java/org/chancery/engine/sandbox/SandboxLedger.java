@@ -17,6 +17,7 @@ import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.WitnessService;
 
@@ -30,10 +31,12 @@ final class SandboxLedger implements Ledger {
 
     private final List<Leaf> leaves = new ArrayList<>();
     private final Map<UUID, AppendResult> byId = new HashMap<>();
+    private final SandboxSideLedgers sideLedgers = new SandboxSideLedgers();
     private long bytes;
 
-    /** Removes all leaves from this index on. */
+    /** Removes all leaves from this index on, and all side ledgers. */
     void truncate(int size) {
+        sideLedgers.clear();
         while (leaves.size() > size) {
             Leaf last = leaves.removeLast();
             byId.remove(last.id());
@@ -109,6 +112,11 @@ final class SandboxLedger implements Ledger {
     @Override
     public WitnessService witnesses() {
         return WitnessService.none();
+    }
+
+    @Override
+    public SideLedgerService sideLedgers() {
+        return sideLedgers;
     }
 
     @Override

@@ -40,6 +40,7 @@ import org.chancery.perf.portal.PortalBench;
 import org.chancery.perf.registers.ErasureBench;
 import org.chancery.perf.registers.RegistersBench;
 import org.chancery.perf.scenario.ScenariosBench;
+import org.chancery.perf.voting.VotingBench;
 import org.chancery.testkit.Tool;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -219,6 +220,11 @@ public final class BenchLauncher {
         List<String> missed = new ArrayList<>(CredentialsBench.run(keptDirectory("credentials"), count));
         missed.addAll(RekeyingBench.run(keptDirectory("rekeying"), keys));
         return reportTargets(missed);
+    }
+
+    @Command
+    int voting(@Parameters(defaultValue = "3135") int voters, @Parameters(defaultValue = "1") long seed) throws Exception {
+        return reportTargets(VotingBench.run(keptDirectory("voting"), voters, seed));
     }
 
     @Command

@@ -67,6 +67,10 @@ final class EntryKeys {
         return register.personal() ? subjectOf(locate(key, checks)) : subject(key.strip());
     }
 
+    boolean isErased(String reference) {
+        return keys.isErased(subjectOf(reference));
+    }
+
     private String subjectOf(String reference) {
         return secretId() + ":" + reference;
     }
@@ -82,7 +86,7 @@ final class EntryKeys {
             String reference = Base64.getUrlEncoder()
                     .withoutPadding()
                     .encodeToString(register.personal() ? Sha256.hmac(secret(), text) : Sha256.of(text));
-            if (!keys.isErased(subjectOf(reference))) {
+            if (!isErased(reference)) {
                 return reference;
             }
         }

@@ -111,6 +111,20 @@ record EntryRepository(Connection connection, String register) {
                 limit);
     }
 
+    /** Returns the keys of the entries that apply on the day. */
+    List<String> listKeys(LocalDate validOn) {
+        return Jdbc.query(
+                connection,
+                "select KEY_ from CH_REGISTER_ENTRY E where REGISTER_ = ? and VALID_FROM_ <= ? and CLOSED_ = 0"
+                        + " and not exists (select 1 from CH_REGISTER_ENTRY L where L.REGISTER_ = E.REGISTER_"
+                        + " and L.KEY_ = E.KEY_ and L.VERSION_ > E.VERSION_ and L.VALID_FROM_ <= ?) limit ?",
+                row -> decode(row.getString(1)),
+                register,
+                validOn.toEpochDay(),
+                validOn.toEpochDay(),
+                RegisterReader.MAX_REFERENCES);
+    }
+
     /** Returns whether one of these versions, inclusive, closed the entry. */
     boolean wasClosed(String key, int first, int last) {
         return Jdbc.exists(

@@ -1,12 +1,19 @@
 package org.chancery.features.registers.engine;
 
 import java.sql.Connection;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.FieldValidator;
 import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.ledger.SubjectKeyStore;
 
 /** Lets other modules read the public fields of registers on behalf of a process, within their own transaction. */
 public record RegisterReader(Connection connection) {
+
+    public static final int MAX_REFERENCES = 100_000;
 
     /** @throws EngineException.NotPermitted if the file is invalid */
     public static RegisterDeclaration parse(String file) {
@@ -29,6 +36,32 @@ public record RegisterReader(Connection connection) {
     public String findDefinitionId(String register) {
         DeclarationRepository registers = new DeclarationRepository(connection);
         return registers.definitionId(registers.find(register).orElseThrow());
+    }
+
+    /**
+     * Returns a pseudonym for each person in a personal register on a day, except for those who were erased. It reads at
+     * most {@link #MAX_REFERENCES} entries.
+     */
+    public List<String> listReferences(String register, LocalDate validOn, SubjectKeyStore keys) {
+        EntryKeys entryKeys = entryKeys(register, keys);
+        return new EntryRepository(connection, register)
+                .listKeys(validOn).stream().filter(reference -> !entryKeys.isErased(reference)).toList();
+    }
+
+    /** Returns the {@linkplain #listReferences pseudonym} of each key, whether or not the register has an entry for it. */
+    public List<String> locate(
+            String register, List<String> entered, SubjectKeyStore keys, Map<String, FieldValidator> checks) {
+        EntryKeys entryKeys = entryKeys(register, keys);
+        return entered.stream().map(key -> entryKeys.locate(key, checks)).toList();
+    }
+
+    private EntryKeys entryKeys(String register, SubjectKeyStore keys) {
+        return new EntryKeys(
+                findDeclaration(register)
+                        .filter(RegisterDeclaration::personal)
+                        .orElseThrow(() -> new EngineException.NotFound("register", register)),
+                keys,
+                new EntryRepository(connection, register));
     }
 
     /** Returns the public values of an entry's latest version; none if it is absent or closed. It takes no lock. */

@@ -1,0 +1,235 @@
+package org.chancery.features.voting;
+
+import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.Permission.Check.SELF;
+
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.Command;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.Permission;
+import org.chancery.features.voting.board.BoardEntry;
+import org.chancery.features.voting.board.BulletinBoard.TrackedBallot;
+import org.chancery.features.voting.board.BulletinBoard.Turnout;
+
+/**
+ * Serves the voters, trustees, polling clerks and observers of elections. Only the steps of a case create an election
+ * and move it to its next phase. Messages are Belenios JSON; one that fails a check is
+ * {@link EngineException.InvalidInput} and changes nothing. An unknown election is {@link EngineException.NotFound}.
+ * Thread-safe.
+ */
+public interface ElectionService {
+
+    int PAGE_SIZE = 50;
+    int MAX_VOTERS = 20_000;
+    int MAX_BALLOTS_PER_VOTER = 50;
+    int MAX_MESSAGE_LENGTH = 60_000;
+    int MAX_PAPER_BATCH = 1_000;
+
+    /** In the order in which they occur. */
+    enum Phase {
+        KEY_CEREMONY,
+        /** The key is complete, and the case has not yet asked for ballots. */
+        READY,
+        /** The list of credentials is being published. */
+        OPENING,
+        OPEN,
+        /** Online voting has ended, and paper votes can still be recorded. */
+        CLOSED,
+        /** The tally is being computed, and the link between voters and credentials destroyed. */
+        SEALING,
+        DECRYPTING,
+        DECIDED,
+        /** The case ended without a result. */
+        CANCELLED;
+
+        public boolean acceptsPaperVotes() {
+            return this == OPEN || this == CLOSED;
+        }
+    }
+
+    /** The messages that each trustee sends, in order. */
+    enum Round {
+        CERTIFICATE,
+        POLYNOMIAL,
+        PUBLIC_KEY,
+        DECRYPTION
+    }
+
+    /** Returns a page of elections, newest first. */
+    @Permission(PUBLIC)
+    List<Election> list(int page);
+
+    @Permission(PUBLIC)
+    Election get(String election);
+
+    @Permission(PUBLIC)
+    Optional<Election> findByCase(String caseNumber);
+
+    /** Returns empty unless voting has begun. A cancelled election has no board. */
+    @Permission(PUBLIC)
+    Optional<Board> findBoard(String election);
+
+    /** Returns a page of ballots, newest first. */
+    @Permission(PUBLIC)
+    List<TrackedBallot> listBallots(String election, int page);
+
+    @Permission(PUBLIC)
+    Optional<TrackedBallot> findBallot(String election, String trackingCode);
+
+    /** Returns the JSON of one of the election's entries in the side ledger. */
+    @Permission(PUBLIC)
+    String getEntry(String election, long index);
+
+    /**
+     * Returns a function that writes the election as a Belenios archive.
+     *
+     * @throws EngineException.NotPermitted until the tally has been computed
+     */
+    @Permission(PUBLIC)
+    Consumer<OutputStream> exportArchive(String election);
+
+    /**
+     * Like {@link #exportArchive}, for a {@link org.chancery.features.voting.board.BoardFile}.
+     *
+     * @throws EngineException.NotPermitted also until the last entry is anchored, which takes up to a minute
+     */
+    @Permission(PUBLIC)
+    Consumer<OutputStream> exportBoard(String election);
+
+    /**
+     * Returns what the user's browser needs to create a ballot.
+     *
+     * @throws EngineException.NotPermitted if voting is not open, or the user may not vote online
+     */
+    @Permission(SELF)
+    Booth enterBooth(Actor voter, String election);
+
+    /**
+     * Adds a ballot, which replaces the voter's earlier ones. Sending a ballot again has no effect. No record names the
+     * voter.
+     *
+     * @return its tracking code, once a quorum has committed it
+     * @throws EngineException.NotPermitted as {@link #enterBooth}, or if the ballot has another voter's credential
+     */
+    @Permission(SELF)
+    @Command(value = "elections.cast", onRetry = "cast", readYourWrites = false)
+    String cast(Actor voter, String election, String ballot);
+
+    /**
+     * Records that people have voted on paper, so that their online ballots do not count, or corrects such a record.
+     * Only for the election's polling group.
+     *
+     * @param identifiers their keys in the roll
+     * @throws EngineException.InvalidInput if one is not on the roll; none is recorded
+     */
+    @Permission(value = OBJECT, roles = Role.CLERK, denial = "election.polling-only")
+    @Command("elections.record-paper")
+    void recordPaperVoters(Actor clerk, String election, List<String> identifiers, boolean voted);
+
+    /** Returns the messages of all trustees. Their secrets are encrypted to each other. Only for trustees. */
+    @Permission(value = OBJECT, roles = Role.CLERK, denial = "election.trustees-only")
+    List<List<String>> listTrusteeMessages(Actor trustee, String election);
+
+    /**
+     * Adds a trustee's message for the {@linkplain Election#round current round}. It cannot be replaced.
+     *
+     * @param seat counted from 1. The user must be in its group, and must not have acted for another seat.
+     */
+    @Permission(value = OBJECT, roles = Role.CLERK, denial = "election.trustees-only")
+    @Command("elections.submit")
+    void submit(Actor trustee, String election, int seat, Round round, String message);
+
+    /**
+     * What the case has fixed.
+     *
+     * @param roll the name of a personal register
+     * @param trustees the group that holds each seat
+     * @param threshold how many of them it takes to decrypt
+     */
+    record Terms(
+            String name,
+            String question,
+            List<String> options,
+            String roll,
+            String pollingGroup,
+            List<String> trustees,
+            int threshold) {}
+
+    /**
+     * @param id the Belenios UUID
+     * @param closesAt known once voting has begun
+     * @param messageCounts the number of rounds that each seat has done, while the election is in progress
+     */
+    record Election(
+            String id,
+            Terms terms,
+            Phase phase,
+            Optional<Instant> closesAt,
+            int paperVoters,
+            List<Integer> messageCounts) {
+
+        /** Returns the round whose messages the election is waiting for. */
+        public Optional<Round> round() {
+            int done = messageCounts.stream().min(Integer::compare).orElse(0);
+            return switch (phase) {
+                case KEY_CEREMONY -> Optional.of(Round.values()[done]).filter(next -> next != Round.DECRYPTION);
+                case DECRYPTING -> Optional.of(Round.DECRYPTION);
+                default -> Optional.empty();
+            };
+        }
+
+        /** Returns the seats that the user's groups hold. */
+        public List<Integer> seatsOf(Actor user) {
+            return IntStream.rangeClosed(1, terms.trustees().size())
+                    .filter(seat -> user.groups().contains(terms.trustees().get(seat - 1)))
+                    .boxed()
+                    .toList();
+        }
+
+        public boolean hasSent(int seat, Round round) {
+            return messageCounts.get(seat - 1) > round.ordinal();
+        }
+    }
+
+    /**
+     * @param parameters the election's JSON
+     * @param tally the encrypted tally's JSON, once it has been computed
+     * @param entries those that are not ballots, by index in the side ledger
+     */
+    record Board(String parameters, Turnout turnout, Optional<String> tally, Optional<Outcome> outcome, Map<Long, BoardEntry.Type> entries) {}
+
+    /**
+     * The counts of blank votes and then of each option.
+     *
+     * @param trustees the seats that decrypted the online ballots
+     */
+    record Outcome(List<Integer> online, List<Integer> paper, List<Integer> trustees) {
+
+        public List<Integer> totals() {
+            return IntStream.range(0, online.size())
+                    .mapToObj(choice -> online.get(choice) + paper.get(choice))
+                    .toList();
+        }
+    }
+
+    /**
+     * @param credential the voter's secret; never store or log it
+     * @param lastTrackingCode of the latest ballot with that credential
+     */
+    record Booth(String parameters, String credential, Optional<String> lastTrackingCode) {
+
+        @Override
+        public String toString() {
+            return "Booth[hidden]";
+        }
+    }
+}

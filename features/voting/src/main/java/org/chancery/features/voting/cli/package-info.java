@@ -1,0 +1,2 @@
+/** The command that verifies an election offline. */
+package org.chancery.features.voting.cli;

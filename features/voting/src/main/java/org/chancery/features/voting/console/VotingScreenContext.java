@@ -1,0 +1,17 @@
+package org.chancery.features.voting.console;
+
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.engine.Engine;
+import org.chancery.features.voting.ElectionService;
+import org.springframework.stereotype.Component;
+
+/** The services that the screens share. */
+@Component
+record VotingScreenContext(Engine engine, ErrorMessages errors, DateTimeFormats time, UiChangeBroadcaster changes) {
+
+    ElectionService elections() {
+        return engine.service(ElectionService.class);
+    }
+}

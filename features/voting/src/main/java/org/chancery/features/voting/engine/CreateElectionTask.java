@@ -1,0 +1,131 @@
+package org.chancery.features.voting.engine;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
+import org.chancery.engine.cases.ServiceTaskContext;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.template.TemplateTask;
+import org.chancery.features.registers.RegisterDeclaration;
+import org.chancery.features.registers.engine.RegisterReader;
+import org.chancery.features.voting.ElectionService.Phase;
+import org.chancery.features.voting.ElectionService.Terms;
+import org.chancery.features.voting.belenios.ElectionParameters;
+import org.chancery.features.voting.board.BulletinBoard;
+import org.chancery.features.voting.engine.ElectionRepository.StoredElection;
+
+/**
+ * Creates the case's election, and waits until its trustees have generated the key.
+ *
+ * @param name like {@code question} and {@code options}, the name of a variable
+ */
+record CreateElectionTask(
+        String name,
+        String question,
+        String options,
+        String roll,
+        String pollingGroup,
+        List<String> trustees,
+        int threshold)
+        implements TemplateTask {
+
+    /** A ballot with more options would not fit into one message. */
+    private static final int MAX_OPTIONS = 12;
+
+    private static final int MAX_TEXT_LENGTH = 500;
+
+    private static final Property NAME = Property.required("electionName", TemplateProperties.VARIABLE);
+    private static final Property QUESTION = Property.required("electionQuestion", TemplateProperties.VARIABLE);
+    private static final Property OPTIONS = Property.required("electionOptions", TemplateProperties.VARIABLE);
+    private static final Property ROLL =
+            Property.required("rollRegister", TemplateProperties.CODE).withChoices(RegisterDeclaration.SUFFIX);
+    private static final Property POLLING_GROUP = Property.required("pollingGroup", TemplateProperties.CODE);
+    private static final Property TRUSTEES = Property.required(
+            "trusteeGroups", "%1$s( *, *%1$s){1,%2$d}".formatted(TemplateProperties.CODE, BulletinBoard.MAX_TRUSTEES - 1));
+    private static final Property THRESHOLD = Property.required("trusteesNeeded", "[2-9]|1\\d");
+
+    static final TaskTemplate TEMPLATE = new TaskTemplate(
+            "createElection",
+            TemplateDescriptor.Shape.SERVICE_TASK,
+            List.of(NAME, QUESTION, OPTIONS, ROLL, POLLING_GROUP, TRUSTEES, THRESHOLD),
+            task -> {
+                List<String> trustees = List.of(task.get(TRUSTEES).split(" *, *"));
+                int threshold = Integer.parseInt(task.get(THRESHOLD));
+                task.require(THRESHOLD, threshold <= trustees.size());
+                return new CreateElectionTask(
+                        task.get(NAME),
+                        task.get(QUESTION),
+                        task.get(OPTIONS),
+                        task.get(ROLL),
+                        task.get(POLLING_GROUP),
+                        trustees,
+                        threshold);
+            },
+            true);
+
+    @Override
+    public void run(Context handlerContext) {
+        ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
+        ElectionRepository elections = new ElectionRepository(context.connection());
+        if (elections.findByCase(context.caseNumber()).isPresent()) {
+            resume(context, Phase.KEY_CEREMONY);
+            return;
+        }
+        if (!context.shard().isMain()
+                || new RegisterReader(context.connection())
+                        .findReadable(roll, context.processKey())
+                        .filter(RegisterDeclaration::personal)
+                        .isEmpty()) {
+            throw new EngineException.NotPermitted("election.roll", Map.of());
+        }
+        List<?> answers = context.read(options) instanceof List<?> list ? list : List.of();
+        if (answers.size() < 2
+                || answers.size() > MAX_OPTIONS
+                || answers.stream().distinct().count() < answers.size()
+                || !Stream.concat(Stream.of(context.read(name), context.read(question)), answers.stream())
+                        .allMatch(value ->
+                                value instanceof String text && !text.isBlank() && text.length() <= MAX_TEXT_LENGTH)) {
+            throw context.error("invalid", new EngineException.NotPermitted("election.terms", Map.of()));
+        }
+        Terms terms = new Terms(
+                (String) context.read(name),
+                (String) context.read(question),
+                answers.stream().map(String.class::cast).toList(),
+                roll,
+                pollingGroup,
+                trustees,
+                threshold);
+        elections.insert(ElectionParameters.newUuid(), context.caseNumber(), context.transitions().rootId(), terms, context.executionId(), context.now());
+    }
+
+    /**
+     * Locks the case's election, and makes it wait in this step. A step that was interrupted can thus be entered again.
+     *
+     * @throws EngineException.NotPermitted unless it is in one of these phases
+     */
+    static StoredElection resume(ServiceTaskContext context, Phase... allowed) {
+        ElectionRepository elections = new ElectionRepository(context.connection());
+        StoredElection election = elections
+                .findByCase(context.caseNumber())
+                .map(found -> elections.lock(found.id()))
+                .filter(locked -> List.of(allowed).contains(locked.phase()))
+                .orElseThrow(() -> new EngineException.NotPermitted("election.step-order", Map.of()));
+        elections.setStep(election.id(), context.executionId());
+        return election;
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.copyOf(List.of(name, question, options));
+    }
+
+    @Override
+    public boolean throwsErrors() {
+        return true;
+    }
+}

@@ -1,0 +1,65 @@
+package org.chancery.features.voting.engine;
+
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.features.registers.engine.RegisterReader;
+import org.chancery.features.voting.ElectionService;
+import org.chancery.features.voting.belenios.VoterCredential;
+import org.chancery.features.voting.engine.ElectionRepository.StoredElection;
+import org.chancery.ledger.Sha256;
+
+/**
+ * Derives voters' credentials from their entries in the roll and one key for each election. No table links voters to
+ * credentials, so erasing that key destroys the link.
+ */
+record CredentialAuthority(ModuleContext context) {
+
+    /**
+     * Returns the public credentials of today's roll, sorted so that their order says nothing.
+     *
+     * @throws EngineException.NotPermitted if the roll is empty or too large
+     */
+    List<BigInteger> issueAll(StoredElection election) {
+        LocalDate today = LocalDate.ofInstant(context.clock().instant(), context.config().zone());
+        List<String> references = context.transactions()
+                .run(connection -> new RegisterReader(connection)
+                        .listReferences(election.terms().roll(), today, context.keys()));
+        if (references.isEmpty() || references.size() > ElectionService.MAX_VOTERS) {
+            throw new EngineException.NotPermitted("election.roll-size", Map.of());
+        }
+        byte[] key = BoardStore.translate(() -> context.keys().create(keyId(election)));
+        return references.stream()
+                .map(reference -> derive(election, key, reference).publicKey())
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the credentials that these people have if they are on the roll. */
+    List<VoterCredential> derive(StoredElection election, List<String> identifiers) {
+        byte[] key = BoardStore.translate(() -> context.keys().find(keyId(election)))
+                .orElseThrow(() -> new EngineException.NotPermitted("election.not-open", Map.of()));
+        return context.transactions()
+                .run(connection -> new RegisterReader(connection)
+                        .locate(election.terms().roll(), identifiers, context.keys(), context.config().checks()))
+                .stream()
+                .map(reference -> derive(election, key, reference))
+                .toList();
+    }
+
+    /** Idempotent. A node that is down erases its copy of the key when it returns. */
+    void destroyLink(StoredElection election) {
+        BoardStore.translate(() -> context.keys().erase(keyId(election)));
+    }
+
+    private static VoterCredential derive(StoredElection election, byte[] key, String reference) {
+        return VoterCredential.derive(election.id(), Sha256.hmac(key, reference));
+    }
+
+    private static String keyId(StoredElection election) {
+        return "election:" + election.id();
+    }
+}

@@ -1,0 +1,350 @@
+package org.chancery.features.voting.engine;
+
+import java.io.OutputStream;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.features.voting.ElectionService;
+import org.chancery.features.voting.belenios.Ballot;
+import org.chancery.features.voting.belenios.ElectionTrustees;
+import org.chancery.features.voting.belenios.KeyCeremony;
+import org.chancery.features.voting.belenios.MessageCodec;
+import org.chancery.features.voting.belenios.PartialDecryption;
+import org.chancery.features.voting.belenios.ProtocolException;
+import org.chancery.features.voting.belenios.SignedMessage;
+import org.chancery.features.voting.belenios.TrusteeKey;
+import org.chancery.features.voting.belenios.VoterCredential;
+import org.chancery.features.voting.board.BoardEntry;
+import org.chancery.features.voting.board.BoardFile;
+import org.chancery.features.voting.board.BulletinBoard;
+import org.chancery.features.voting.board.BulletinBoard.TrackedBallot;
+import org.chancery.features.voting.engine.ElectionRepository.StoredElection;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.Receipt;
+
+record DefaultElectionService(ModuleContext context, BoardStore boards, CredentialAuthority credentials)
+        implements ElectionService {
+
+    /** @param position in the list of public credentials */
+    private record Voter(VoterCredential credential, BigInteger publicKey, int position) {}
+
+    @Override
+    public List<Election> list(int page) {
+        return read(elections -> elections.findPage(page).stream()
+                .map(election -> toElection(elections, election))
+                .toList());
+    }
+
+    @Override
+    public Election get(String id) {
+        return read(elections -> toElection(elections, elections.get(id)));
+    }
+
+    @Override
+    public Optional<Election> findByCase(String caseNumber) {
+        return read(elections -> elections.findByCase(caseNumber).map(election -> toElection(elections, election)));
+    }
+
+    private Election toElection(ElectionRepository elections, StoredElection election) {
+        return new Election(
+                election.id(),
+                election.terms(),
+                election.phase() == Phase.OPEN && !isOpen(election) ? Phase.CLOSED : election.phase(),
+                election.closesAt(),
+                election.paperVoters().cardinality(),
+                elections.countMessages(election));
+    }
+
+    private boolean isOpen(StoredElection election) {
+        return election.phase() == Phase.OPEN
+                && context.clock().instant().isBefore(election.closesAt().orElseThrow());
+    }
+
+    @Override
+    public Optional<Board> findBoard(String id) {
+        return findOpened(load(id))
+                .map(board -> new Board(
+                        board.parameters().orElseThrow().text(),
+                        board.turnout(),
+                        board.closing().map(close -> MessageCodec.write(close.tally())),
+                        ElectionWorker.findOutcome(board),
+                        board.listOtherEntries()));
+    }
+
+    private Optional<BulletinBoard> findOpened(StoredElection election) {
+        return Optional.of(election)
+                .filter(any -> election.closesAt().isPresent() && election.phase() != Phase.CANCELLED)
+                .map(this::requireOpened);
+    }
+
+    /** A standby's side ledger can lag behind its database. */
+    private BulletinBoard requireOpened(StoredElection election) {
+        BulletinBoard board = boards.get(election);
+        if (board.parameters().isEmpty()) {
+            throw new EngineException.NotCurrent(null);
+        }
+        return board;
+    }
+
+    @Override
+    public List<TrackedBallot> listBallots(String id, int page) {
+        return findOpened(load(id))
+                .map(board -> board.listBallots((long) Math.max(0, page) * PAGE_SIZE, PAGE_SIZE))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<TrackedBallot> findBallot(String id, String trackingCode) {
+        return findOpened(load(id)).flatMap(board -> board.findBallot(trackingCode));
+    }
+
+    @Override
+    public String getEntry(String id, long index) {
+        return findOpened(load(id))
+                .flatMap(board -> board.findEntry(boards, index))
+                .orElseThrow(() -> new EngineException.NotFound("entry", Long.toString(index)))
+                .json();
+    }
+
+    @Override
+    public Consumer<OutputStream> exportArchive(String id) {
+        BulletinBoard board = requireTallied(id);
+        return out -> board.writeArchive(boards, out);
+    }
+
+    @Override
+    public Consumer<OutputStream> exportBoard(String id) {
+        BulletinBoard board = requireTallied(id);
+        long first = board.firstEntry();
+        Receipt receipt = BoardStore.translate(
+                        () -> context.ledger().sideLedgers().receipt(BoardEntry.LEDGER, board.lastEntry()))
+                .orElseThrow(() -> refusal("election.not-anchored"));
+        List<Hash> proof = boards.ledger().inclusionProof(first, first + 1);
+        return out -> BoardFile.write(out, id, boards, first, proof, receipt.index(), receipt.text());
+    }
+
+    private BulletinBoard requireTallied(String id) {
+        return findOpened(load(id))
+                .filter(board -> board.closing().isPresent())
+                .orElseThrow(() -> refusal("election.not-tallied"));
+    }
+
+    @Override
+    public Booth enterBooth(Actor user, String id) {
+        StoredElection election = load(id);
+        Voter voter = admit(user, election);
+        BulletinBoard board = boards.get(election);
+        return new Booth(
+                board.parameters().orElseThrow().text(),
+                voter.credential().code(),
+                board.ballotsOf(voter.position()).reversed().stream()
+                        .map(TrackedBallot::trackingCode)
+                        .findFirst());
+    }
+
+    private Voter admit(Actor user, StoredElection election) {
+        require(isOpen(election), "election.not-open");
+        String identifier = context.shard()
+                .replicas()
+                .main()
+                .services()
+                .service(AccountService.class)
+                .findByPersonId(user.personId())
+                .map(account -> account.profile().verifiedIdentifier())
+                .filter(verified -> !verified.isEmpty())
+                .orElseThrow(() -> refusal("election.unverified"));
+        VoterCredential credential = credentials.derive(election, List.of(identifier)).getFirst();
+        BigInteger publicKey = credential.publicKey();
+        int position = requireOpened(election).findVoter(publicKey).orElseThrow(() -> refusal("election.not-on-roll"));
+        require(!election.paperVoters().get(position), "election.voted-on-paper");
+        return new Voter(credential, publicKey, position);
+    }
+
+    @Override
+    public String cast(Actor user, String id, String text) {
+        requireSize(text);
+        StoredElection election = load(id);
+        String code = MessageCodec.fingerprint(text);
+        // A retry must find what the previous leader committed. Appending nothing fails until this node has all of it.
+        if (findOpened(election).isPresent()
+                && isCommitted(boards.append(election, board -> List.of()), code)) {
+            return code;
+        }
+        Voter voter = admit(user, election);
+        check(() -> {
+            Ballot ballot = Ballot.parse(text);
+            require(ballot.credential().equals(voter.publicKey()), "election.other-credential");
+            ballot.verify(boards.get(election).parameters().orElseThrow());
+        });
+        BulletinBoard after = boards.append(election, board -> {
+            require(!board.hasEnded(), "election.not-open");
+            require(board.ballotsOf(voter.position()).size() < MAX_BALLOTS_PER_VOTER, "election.too-many-ballots");
+            return List.of(new BoardEntry(id, BoardEntry.Type.BALLOT, text));
+        });
+        require(isCommitted(after, code), "election.not-open");
+        return code;
+    }
+
+    /** @throws NotPermitted for a ballot that no longer counts, since "accepted" would mislead its sender */
+    private static boolean isCommitted(BulletinBoard board, String trackingCode) {
+        Optional<TrackedBallot> ballot = board.findBallot(trackingCode);
+        ballot.ifPresent(found -> require(
+                found.status() == BulletinBoard.Status.COUNTS,
+                found.status() == BulletinBoard.Status.LATE ? "election.not-open" : "election.replaced"));
+        return ballot.isPresent();
+    }
+
+    @Override
+    public void recordPaperVoters(Actor clerk, String id, List<String> identifiers, boolean voted) {
+        StoredElection election = load(id);
+        require(clerk.groups().contains(election.terms().pollingGroup()), "election.polling-only");
+        require(election.phase().acceptsPaperVotes(), "election.no-paper-votes");
+        if (identifiers.isEmpty() || identifiers.size() > MAX_PAPER_BATCH) {
+            throw new InvalidInput("identifiers", "election.paper-batch", Map.of("max", MAX_PAPER_BATCH));
+        }
+        BitSet positions = findPositions(election, identifiers);
+        context.transactions().executeWithRetry(clerk, connection -> {
+            ElectionRepository elections = new ElectionRepository(connection);
+            StoredElection locked = elections.lock(id);
+            require(locked.phase().acceptsPaperVotes(), "election.no-paper-votes");
+            BitSet voters = (BitSet) locked.paperVoters().clone();
+            positions.stream().forEach(position -> voters.set(position, voted));
+            if (!voters.equals(locked.paperVoters())) {
+                elections.setPaperVoters(id, voters);
+                elections.recordEvent(locked, "paper-voters-recorded", Map.of("paperVoters", voters.cardinality()));
+            }
+        });
+    }
+
+    private BitSet findPositions(StoredElection election, List<String> identifiers) {
+        BulletinBoard board = requireOpened(election);
+        List<VoterCredential> derived = credentials.derive(election, identifiers);
+        BitSet positions = new BitSet();
+        List<String> unknown = new ArrayList<>();
+        for (int line = 0; line < derived.size(); line++) {
+            String number = Integer.toString(line + 1);
+            board.findVoter(derived.get(line).publicKey()).ifPresentOrElse(positions::set, () -> unknown.add(number));
+        }
+        if (!unknown.isEmpty()) {
+            throw new InvalidInput("identifiers", "election.paper-unknown", Map.of("lines", String.join(", ", unknown)));
+        }
+        return positions;
+    }
+
+    @Override
+    public List<List<String>> listTrusteeMessages(Actor trustee, String id) {
+        return read(elections -> {
+            StoredElection election = elections.get(id);
+            require(!toElection(elections, election).seatsOf(trustee).isEmpty(), "election.trustees-only");
+            return elections.findMessages(election).bySeat();
+        });
+    }
+
+    @Override
+    public void submit(Actor trustee, String id, int seat, Round round, String message) {
+        requireSize(message);
+        StoredElection election = load(id);
+        TrusteeMessages earlier = read(elections -> {
+            requireTurn(elections, election, trustee, seat, round);
+            return elections.findMessages(election);
+        });
+        // Outside the transaction, because it is slow. The messages of earlier rounds never change.
+        String canonical = check(() -> MessageCodec.write(verify(election, earlier, seat, round, message)));
+        context.transactions().executeWithRetry(trustee, connection -> {
+            ElectionRepository elections = new ElectionRepository(connection);
+            StoredElection locked = elections.lock(id);
+            requireTurn(elections, locked, trustee, seat, round);
+            elections.addMessage(id, seat, round, trustee.personId(), canonical);
+            elections.recordEvent(locked,
+                    "trustee-message",
+                    Map.of("seat", seat, "round", round.name(), "hash", MessageCodec.fingerprint(canonical)));
+        });
+    }
+
+    private void requireTurn(ElectionRepository elections, StoredElection stored, Actor trustee, int seat, Round round) {
+        Election election = toElection(elections, stored);
+        require(election.seatsOf(trustee).contains(seat), "election.trustees-only");
+        require(election.round().equals(Optional.of(round)) && !election.hasSent(seat, round), "election.other-round");
+        require(!elections.hasActedForOtherSeat(stored.id(), seat, trustee.personId()), "election.second-seat");
+    }
+
+    private Object verify(StoredElection election, TrusteeMessages earlier, int seat, Round round, String json) {
+        KeyCeremony ceremony = earlier.ceremony();
+        return switch (round) {
+            case CERTIFICATE -> {
+                SignedMessage certificate = MessageCodec.read(json, SignedMessage.class);
+                KeyCeremony.verifyCertificate(
+                        certificate, KeyCeremony.Context.of(earlier.bySeat().size(), earlier.threshold(), seat));
+                yield certificate;
+            }
+            case POLYNOMIAL -> {
+                KeyCeremony.Polynomial polynomial = MessageCodec.read(json, KeyCeremony.Polynomial.class);
+                ceremony.verifyPolynomial(seat, polynomial);
+                yield polynomial;
+            }
+            case PUBLIC_KEY -> {
+                TrusteeKey key = MessageCodec.read(json, TrusteeKey.class);
+                ceremony.verifyKey(seat, key);
+                yield key;
+            }
+            case DECRYPTION -> {
+                BulletinBoard board = requireOpened(election);
+                PartialDecryption partial = MessageCodec.read(json, PartialDecryption.class);
+                partial.verify(
+                        board.parameters().orElseThrow(),
+                        board.closing().orElseThrow(() -> new EngineException.NotCurrent(null)).tally(),
+                        ElectionTrustees.of(ceremony).keyOf(seat));
+                yield partial;
+            }
+        };
+    }
+
+    private StoredElection load(String id) {
+        return read(elections -> elections.get(id));
+    }
+
+    private <T> T read(Function<ElectionRepository, T> query) {
+        return context.transactions().run(connection -> query.apply(new ElectionRepository(connection)));
+    }
+
+    private static void requireSize(String message) {
+        check(() -> ProtocolException.Reason.MALFORMED.unless(message.length() <= MAX_MESSAGE_LENGTH));
+    }
+
+    private static void check(Runnable verification) {
+        check(() -> {
+            verification.run();
+            return true;
+        });
+    }
+
+    private static <T> T check(Supplier<T> verification) {
+        try {
+            return verification.get();
+        } catch (ProtocolException e) {
+            throw new InvalidInput("", e.reason().messageKey(), Map.of());
+        }
+    }
+
+    private static void require(boolean condition, String code) {
+        if (!condition) {
+            throw refusal(code);
+        }
+    }
+
+    private static NotPermitted refusal(String code) {
+        return new NotPermitted(code, Map.of());
+    }
+}

@@ -1,0 +1,204 @@
+package org.chancery.features.voting.engine;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.features.voting.ElectionService;
+import org.chancery.features.voting.ElectionService.Phase;
+import org.chancery.features.voting.ElectionService.Round;
+import org.chancery.features.voting.ElectionService.Terms;
+import org.chancery.features.voting.board.BoardEntry.Close;
+
+/** Accesses elections and their trustees' messages within one transaction. Whoever writes must {@link #lock} first. */
+record ElectionRepository(Connection connection) {
+
+    private static final String SELECT = "select * from CH_ELECTION ";
+
+    /**
+     * @param rootId the root process instance of its case
+     * @param step the execution of the case's latest election step
+     * @param firstEntry see {@link org.chancery.features.voting.board.BulletinBoard}; known once voting has begun
+     * @param paperVoters by position in the list of credentials
+     * @param paperCounts empty until the tally begins
+     */
+    record StoredElection(
+            String id,
+            String rootId,
+            Terms terms,
+            Phase phase,
+            String step,
+            Duration votingPeriod,
+            Optional<Instant> closesAt,
+            Optional<Long> firstEntry,
+            BitSet paperVoters,
+            List<Integer> paperCounts) {}
+
+    void insert(String id, String caseNumber, String rootId, Terms terms, String step, Instant now) {
+        Jdbc.update(
+                connection,
+                "insert into CH_ELECTION (ID_, CASE_, ROOT_, TERMS_, PHASE_, ACTIVE_, STEP_, CREATED_AT_, FIRST_ENTRY_,"
+                        + " VOTING_SECONDS_, PAPER_VOTERS_, PAPER_COUNTS_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                id,
+                caseNumber,
+                rootId,
+                JsonCodec.write(terms),
+                Phase.KEY_CEREMONY,
+                1,
+                step,
+                now,
+                -1L,
+                0L,
+                "",
+                "[]");
+    }
+
+    StoredElection get(String id) {
+        return first("where ID_ = ?", id).orElseThrow(() -> new EngineException.NotFound("election", id));
+    }
+
+    StoredElection lock(String id) {
+        return first("where ID_ = ? for update", id).orElseThrow(() -> new EngineException.NotFound("election", id));
+    }
+
+    Optional<StoredElection> findByCase(String caseNumber) {
+        return first("where CASE_ = ?", caseNumber);
+    }
+
+    /** Returns the elections for which there may be background work. */
+    List<StoredElection> findActive() {
+        return Jdbc.query(connection, SELECT + "where ACTIVE_ = 1", ElectionRepository::read);
+    }
+
+    List<StoredElection> findPage(int page) {
+        return Jdbc.query(
+                connection,
+                SELECT + "order by CREATED_AT_ desc, ID_ limit ? offset ?",
+                ElectionRepository::read,
+                ElectionService.PAGE_SIZE,
+                (long) Math.max(0, page) * ElectionService.PAGE_SIZE);
+    }
+
+    private Optional<StoredElection> first(String condition, String value) {
+        return Jdbc.first(connection, SELECT + condition, ElectionRepository::read, value);
+    }
+
+    boolean isCaseRunning(StoredElection election) {
+        return Jdbc.exists(connection, "select 1 from ACT_RU_EXECUTION where ID_ = ?", election.rootId());
+    }
+
+    /** Adds an event to the election's case. */
+    void recordEvent(StoredElection election, String type, Map<String, Object> members) {
+        if (!isCaseRunning(election)) {
+            throw new EngineException.NotCurrent(null); // the election is about to be cancelled
+        }
+        CaseEventRecorder events = new CaseEventRecorder(connection, election.rootId());
+        BusinessTransition event = events.newTransition(type).with("election", election.id());
+        members.forEach(event::with);
+        events.add(event);
+    }
+
+    void setPhase(String id, Phase phase) {
+        set(id, "PHASE_", phase);
+    }
+
+    void setStep(String id, String step) {
+        set(id, "STEP_", step);
+    }
+
+    void setVotingPeriod(String id, Duration period) {
+        set(id, "VOTING_SECONDS_", period.toSeconds());
+    }
+
+    void setClosingTime(String id, Instant closesAt) {
+        set(id, "CLOSES_AT_", closesAt);
+    }
+
+    void setFirstEntry(String id, long index) {
+        set(id, "FIRST_ENTRY_", index);
+    }
+
+    void setPaperVoters(String id, BitSet voters) {
+        set(id, "PAPER_VOTERS_", Close.encode(voters));
+    }
+
+    void setPaperCounts(String id, List<Integer> counts) {
+        set(id, "PAPER_COUNTS_", JsonCodec.write(counts));
+    }
+
+    /** Deletes what only a running election needs. */
+    void deactivate(String id) {
+        set(id, "ACTIVE_", 0);
+        Jdbc.update(connection, "delete from CH_TRUSTEE_MESSAGE where ELECTION_ = ?", id);
+    }
+
+    private void set(String id, String column, Object value) {
+        Jdbc.update(connection, "update CH_ELECTION set " + column + " = ? where ID_ = ?", value, id);
+    }
+
+    void addMessage(String id, int seat, Round round, String personId, String message) {
+        Jdbc.update(
+                connection,
+                "insert into CH_TRUSTEE_MESSAGE (ELECTION_, SEAT_, ROUND_, PERSON_, MESSAGE_) values (?, ?, ?, ?, ?)",
+                id,
+                seat,
+                round.ordinal(),
+                personId,
+                message);
+    }
+
+    boolean hasActedForOtherSeat(String id, int seat, String personId) {
+        return Jdbc.exists(
+                connection,
+                "select 1 from CH_TRUSTEE_MESSAGE where ELECTION_ = ? and SEAT_ <> ? and PERSON_ = ?",
+                id,
+                seat,
+                personId);
+    }
+
+    TrusteeMessages findMessages(StoredElection election) {
+        return new TrusteeMessages(election.terms().threshold(), findBySeat(election, "MESSAGE_"));
+    }
+
+    List<Integer> countMessages(StoredElection election) {
+        return findBySeat(election, "ROUND_").stream().map(List::size).toList();
+    }
+
+    private List<List<String>> findBySeat(StoredElection election, String column) {
+        List<List<String>> seats = Stream.<List<String>>generate(ArrayList::new)
+                .limit(election.terms().trustees().size())
+                .toList();
+        Jdbc.query(
+                connection,
+                "select SEAT_, " + column + " from CH_TRUSTEE_MESSAGE where ELECTION_ = ? order by SEAT_, ROUND_",
+                row -> seats.get(row.getInt(1) - 1).add(row.getString(2)),
+                election.id());
+        return seats;
+    }
+
+    private static StoredElection read(ResultSet row) throws SQLException {
+        return new StoredElection(
+                row.getString("ID_"),
+                row.getString("ROOT_"),
+                JsonCodec.read(row.getString("TERMS_"), Terms.class),
+                Phase.valueOf(row.getString("PHASE_")),
+                row.getString("STEP_"),
+                Duration.ofSeconds(row.getLong("VOTING_SECONDS_")),
+                Jdbc.instant(row, "CLOSES_AT_"),
+                Optional.of(row.getLong("FIRST_ENTRY_")).filter(index -> index >= 0),
+                Close.decode(row.getString("PAPER_VOTERS_")),
+                List.of(JsonCodec.read(row.getString("PAPER_COUNTS_"), Integer[].class)));
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs elections for the steps of cases. */
+package org.chancery.features.voting.engine;

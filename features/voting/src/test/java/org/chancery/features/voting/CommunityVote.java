@@ -1,0 +1,152 @@
+package org.chancery.features.voting;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySideLedgers;
+import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.engine.scenario.ScenarioActors;
+import org.chancery.features.registers.RegisterLoadService;
+import org.chancery.features.registers.engine.RegisterSentences;
+import org.chancery.features.voting.ElectionService.Phase;
+import org.chancery.features.voting.ElectionService.Round;
+import org.chancery.features.voting.cli.VerifyElectionCommand;
+import org.chancery.features.voting.engine.ElectionSimulator;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
+import org.chancery.rules.LegalClock;
+import org.chancery.rules.TestCalendar;
+
+/** A case of the pack {@code e-voting} that the clerk has accepted. */
+record CommunityVote(Engine engine, String number, String id) {
+
+    static final List<String> ROLL =
+            List.of("650102199003074516", "650102199003070013", "650102199003070021", "65010219900307003X");
+    static final String STRANGER = "650102199003079990";
+    static final Actor CLERK = ScenarioActors.named("civil");
+    static final Duration PERIOD = Duration.ofMinutes(10);
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** What {@code chancery verify election} has returned and printed. */
+    record Verdict(int exitCode, String output) {}
+
+    /** Configures a node on which two of three trustees decrypt, which is faster than the pack's five of nine. */
+    static EngineConfig config(String node, Path directory, Clock clock) {
+        LegalClock legal = new LegalClock(TestCalendar.coveringToday(), LegalClock.SHANGHAI, LegalClock.DEFAULT_CLOSING_TIME);
+        ModelFiles pack = ShippedPacks.files("e-voting");
+        String model = pack.texts()
+                .get("e-voting.bpmn")
+                .replaceAll("civil, court, audit, [a-z, ]+", "civil, court, audit")
+                .replace("\"trusteesNeeded\" value=\"5\"", "\"trusteesNeeded\" value=\"2\"");
+        return new EngineConfig(
+                        node,
+                        DatabaseFixture.in(directory),
+                        clock,
+                        List.of(ShippedPacks.bundle(pack.with(Map.of("e-voting.bpmn", model)), legal)),
+                        StandardFieldChecks.all(clock, legal),
+                        true)
+                .withDataDirectory(directory)
+                .withTimers(TestTimers.FAST);
+    }
+
+    static InMemoryLedger newLedger() {
+        InMemoryLedger ledger = new InMemoryLedger();
+        ledger.sides(new InMemorySideLedgers());
+        return ledger;
+    }
+
+    static void load(Engine engine, Map<String, String> cells) {
+        RegisterSentences.load(engine, "voters", cells);
+        await().atMost(PATIENCE).until(() -> engine.service(RegisterLoadService.class).list(CLERK, "voters").stream()
+                .allMatch(load -> load.state() == RegisterLoadService.State.DONE));
+    }
+
+    static void loadRoll(Engine engine) {
+        ROLL.forEach(identifier -> load(engine, Map.of("citizenId", identifier, "voterName", "陈示例")));
+    }
+
+    static CommunityVote begin(Engine engine) {
+        String number = engine.cases()
+                .start(
+                        ScenarioActors.APPLICANT,
+                        "e-voting",
+                        Map.of(
+                                "contactName", "马示例",
+                                "voteName", "示范社区口袋公园 <b>2027</b>",
+                                "question", "是否同意将示范路旧车棚改建为口袋公园？ Should the old bicycle shed become a park?",
+                                "votingPeriod", "PT10M"),
+                        UUID.randomUUID().toString());
+        complete(engine, CLERK, number, Map.of("examination", "accept"));
+        return new CommunityVote(engine, number, engine.service(ElectionService.class).findByCase(number).orElseThrow().id());
+    }
+
+    CommunityVote open() {
+        simulator().generateKey();
+        awaitPhase(Phase.OPEN);
+        return this;
+    }
+
+    void countPaper(int yes, int no, int blank) {
+        complete(engine, CLERK, number, Map.of("paperYes", yes, "paperNo", no, "paperBlank", blank));
+        complete(engine, ScenarioActors.named("audit"), number, Map.of("countCheck", "right"));
+    }
+
+    void decrypt(int... seats) {
+        awaitPhase(Phase.DECRYPTING);
+        for (int seat : seats) {
+            simulator().submit(seat, Round.DECRYPTION);
+        }
+        awaitPhase(Phase.DECIDED);
+    }
+
+    void awaitPhase(Phase phase) {
+        await().atMost(PATIENCE).until(() -> elections().get(id).phase(), phase::equals);
+    }
+
+    ElectionService elections() {
+        return engine.service(ElectionService.class);
+    }
+
+    ElectionService.Board board() {
+        return elections().findBoard(id).orElseThrow();
+    }
+
+    ElectionSimulator simulator() {
+        return new ElectionSimulator(engine, id, ScenarioActors::named);
+    }
+
+    Actor voter(int index) {
+        return simulator().voter(ROLL.get(index));
+    }
+
+    private static void complete(Engine engine, Actor clerk, String number, Map<String, Object> form) {
+        String task = await().atMost(PATIENCE)
+                .until(() -> engine.tasks().inbox(clerk, number), tasks -> !tasks.isEmpty())
+                .getFirst()
+                .id();
+        engine.tasks().complete(clerk, task, form);
+    }
+
+    static Verdict verify(Object... arguments) {
+        StringWriter output = new StringWriter();
+        int exitCode = new VerifyElectionCommand()
+                .createCommand()
+                .setOut(new PrintWriter(output))
+                .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
+        return new Verdict(exitCode, output.toString());
+    }
+}

@@ -1,0 +1,307 @@
+package org.chancery.features.voting;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.chancery.features.voting.CommunityVote.PATIENCE;
+import static org.chancery.features.voting.CommunityVote.ROLL;
+
+import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.ScreenChecker;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.UserAccount;
+import org.chancery.engine.scenario.ScenarioActors;
+import org.chancery.features.voting.CommunityVote.Verdict;
+import org.chancery.features.voting.ElectionService.Phase;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * Holds the shipped pack's election in browsers, by keyboard alone. Each of the nine trustees has a browser, in Chinese or
+ * English by turns. One voter uses a phone in Chinese, and the other a computer in English.
+ */
+@Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
+class ElectionBrowserIT {
+
+    private static final List<String> TRUSTEES =
+            List.of("civil", "judge", "audit", "policy", "finance", "data", "regulator", "hotline", "archivist");
+    private static final int MAX_TABS = 60;
+    private static final AdvancingClock CLOCK = new AdvancingClock();
+
+    static class ClockConfiguration {
+        @Bean
+        Clock clock() {
+            return CLOCK;
+        }
+    }
+
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+    private final StringBuilder sent = new StringBuilder();
+    private final List<Page> trustees = new ArrayList<>();
+    private final List<String> codes = new ArrayList<>();
+    private ConsoleFixture console;
+    private CommunityVote vote;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void wholeElectionRunsInBrowsersAndVerifiesOffline() throws IOException {
+        try (ConsoleFixture started = ConsoleFixture.with(ClockConfiguration.class, directory.resolve("data"))) {
+            console = started;
+            Engine engine = console.bean(Engine.class);
+            ConsoleFixture.awaitWritable(engine);
+            Page phone = open("founder", "zh-CN", 360, "elections");
+            assertThat(phone.locator(".empty")).hasText("暂无投票。");
+            vote = CommunityVote.begin(engine);
+
+            generateKey();
+            phone.reload();
+            activate(phone, phone.locator("tbody a"));
+            assertThat(phone.locator(".notice-note")).containsText("实名认证");
+            String counted = castBallots(engine, phone);
+            recordPaperVote();
+            decrypt();
+            Path board = checkPublicPage(counted);
+
+            checkOffline(board, counted);
+            assertThat(sent.toString()).contains("individual_proofs").doesNotContain(codes).doesNotContain("choice=", "\"checked\"");
+            assertThat(screens.findings()).isEmpty();
+            assertThat(console.browserErrors).isEmpty();
+        }
+    }
+
+    private void generateKey() {
+        for (String user : TRUSTEES) {
+            Page page = open(user, trustees.size() % 2 == 0 ? "zh-CN" : "en", 1280, "elections/" + vote.id());
+            trustees.add(page);
+            assertThat(page.locator("[data-round=CERTIFICATE] .election-code")).not().isEmpty();
+            codes.add(page.locator(".election-code").textContent());
+            if (user.equals("judge")) {
+                enterCode(page, "CERTIFICATE", codes.getFirst());
+                assertThat(page.locator("chancery-trustee [role=alert]")).containsText("not the code shown");
+            }
+            doRound(trustees.size() - 1, "CERTIFICATE");
+        }
+        enterCode(trustees.get(1), "POLYNOMIAL", codes.getFirst());
+        assertThat(trustees.get(1).locator("chancery-trustee [role=alert]")).containsText("not your seat’s code");
+        for (String round : List.of("POLYNOMIAL", "PUBLIC_KEY")) {
+            String fingerprint = trustees.getFirst().locator("[data-round=" + round + "] .election-code:not(:empty)").textContent();
+            for (int seat = 0; seat < TRUSTEES.size(); seat++) {
+                assertThat(trustees.get(seat).locator("[data-round=" + round + "] .election-code")).hasText(fingerprint);
+                if (seat == 1 && round.equals("PUBLIC_KEY")) {
+                    assertBrowserRefuses(round, "The data from trustee 3 is not valid", """
+                            async panel => {
+                              const all = JSON.parse(await panel.$server.loadPolynomials()).map(JSON.parse);
+                              all[2].secrets[1] = all[3].secrets[1];
+                              panel.$server.loadPolynomials = async () => JSON.stringify(all.map(one => JSON.stringify(one)));
+                            }""");
+                }
+                doRound(seat, round);
+            }
+        }
+        vote.awaitPhase(Phase.OPEN);
+    }
+
+    private void doRound(int seat, String round) {
+        Page page = trustees.get(seat);
+        page.locator("[data-round=" + round + "] .election-code:not(:empty)").waitFor();
+        if (seat < 2 && !round.equals("PUBLIC_KEY")) {
+            screens.check(page, "trustee-" + round, seat == 0 ? "zh-CN" : "en");
+        }
+        enterCode(page, round, codes.get(seat));
+        assertThat(page.locator("[data-round=" + round + "]")).hasCount(0);
+        assertThat(page.locator(".notice-done")).isVisible();
+    }
+
+    private static void enterCode(Page page, String round, String code) {
+        page.locator("[data-round=" + round + "] .election-code:not(:empty)").waitFor();
+        tabTo(page, page.locator("#trustee-code"));
+        page.keyboard().press("Control+a");
+        page.keyboard().insertText(code);
+        page.keyboard().press("Enter");
+    }
+
+    /** Returns the tracking code of the one ballot that will count. */
+    private String castBallots(Engine engine, Page phone) {
+        AccountService accounts = engine.service(AccountService.class);
+        accounts.verifyIdentity(CommunityVote.CLERK, "founder", ROLL.get(0));
+        accounts.provision(List.of(UserAccount.of(
+                ScenarioActors.APPLICANT,
+                "neighbour",
+                Map.of("und", "Neighbour"),
+                accounts.findByUsername("founder").orElseThrow().credentials().passwordHash())));
+        accounts.verifyIdentity(CommunityVote.CLERK, "neighbour", ROLL.get(1));
+        phone.reload();
+        phone.waitForFunction("() => Boolean(customElements.get('chancery-booth'))");
+        activate(phone, phone.locator("[data-action=review] button"));
+        assertThat(phone.locator("[data-action=review] [role=alert]")).hasText("请选择一个选项或弃权。");
+        String replaced = cast(phone, 2, "弃权", "zh-CN");
+        activate(phone, phone.locator(".booth-done button"));
+        String counted = cast(phone, 1, "不同意 / No", "");
+        assertThat(counted).isNotEqualTo(replaced);
+
+        Page computer = open("neighbour", "en", 1280, "elections/" + vote.id());
+        computer.waitForFunction("() => Boolean(customElements.get('chancery-booth'))");
+        cast(computer, 0, "同意 / Yes", "en");
+        computer.reload();
+        assertThat(computer.locator(".notice-note")).containsText("A ballot has been cast in your name");
+        return counted;
+    }
+
+    /** @param language in which to check each screen; empty for none */
+    private String cast(Page page, int position, String label, String language) {
+        Consumer<String> check = name -> {
+            if (!language.isEmpty()) {
+                screens.check(page, name, language);
+            }
+        };
+        tabTo(page, page.locator("input[name=choice]").first());
+        page.keyboard().press("Space");
+        for (int i = 0; i < position; i++) {
+            page.keyboard().press("ArrowDown");
+        }
+        check.accept("booth");
+        activate(page, page.locator("[data-action=review] button"));
+        assertThat(page.locator(".booth-choice")).hasText(label);
+        check.accept("booth-confirm");
+        activate(page, page.locator("[data-action=cast] .primary"));
+        assertThat(page.locator("chancery-booth")).hasAttribute("data-state", "done");
+        assertThat(page.locator("input:checked[name=choice]")).hasCount(0);
+        check.accept("booth-done");
+        return page.locator(".notice-done .election-code").textContent();
+    }
+
+    private void recordPaperVote() {
+        Page clerk = trustees.getFirst();
+        for (String identifiers : List.of(ROLL.get(1) + "\n" + CommunityVote.STRANGER, ROLL.get(1))) {
+            tabTo(clerk, clerk.locator("#paper-voters"));
+            clerk.keyboard().press("Control+a");
+            clerk.keyboard().insertText(identifiers);
+            clerk.keyboard().press("Tab");
+            clerk.keyboard().press("Enter");
+            assertThat(clerk.locator(".election")).containsText(identifiers.contains("\n") ? "请更正或删除：2" : "名单已保存");
+        }
+        screens.check(clerk, "paper-voters", "zh-CN");
+        CLOCK.advance(CommunityVote.PERIOD);
+        vote.countPaper(0, 0, 1);
+    }
+
+    /** Makes the second trustee's page behave as if the server had sent false data. */
+    private void assertBrowserRefuses(String round, String message, String tampering) {
+        Page page = trustees.get(1);
+        page.locator("[data-round=" + round + "]:has(.election-code:not(:empty))").evaluate(tampering);
+        enterCode(page, round, codes.get(1));
+        assertThat(page.locator("chancery-trustee [role=alert]")).containsText(message);
+        page.reload();
+    }
+
+    private void decrypt() {
+        assertBrowserRefuses( // 2 is not in the group
+                "DECRYPTION", "does not match the key ceremony", "panel => panel.input.tally = panel.input.tally.replace(/\\d+/, '2')");
+        for (int seat : new int[] {0, 1, 4, 7, 8}) {
+            assertThat(vote.board().outcome()).isEmpty();
+            doRound(seat, "DECRYPTION");
+        }
+        vote.awaitPhase(Phase.DECIDED);
+        console.closePages();
+    }
+
+    private Path checkPublicPage(String counted) throws IOException {
+        Page page = null;
+        for (String language : List.of("zh-CN", "en")) {
+            page = console.openAnonymous(language, ColorScheme.LIGHT, 1280, 800);
+            page.navigate("transparency/elections");
+            activate(page, page.locator("tbody a"));
+            tabTo(page, page.locator("#code"));
+            page.keyboard().insertText(counted);
+            page.keyboard().press("Enter");
+            assertThat(page.locator(".notice-done")).isVisible();
+            assertThat(page.locator("tbody").first().locator("strong")).hasText(new String[] {"0", "1", "1"});
+            screens.check(page, "board", language);
+        }
+        assertThat(page.request().get(page.locator("tbody a").last().getAttribute("href")).text()).contains("overall_proof");
+        Files.write(directory.resolve("log.policy"), page.request().get("log.policy").body());
+        CLOCK.advance(Duration.ofMinutes(1)); // until the next anchor
+        Page visitor = page;
+        APIResponse download = await().atMost(PATIENCE)
+                .pollInSameThread()
+                .until(() -> visitor.request().get("transparency/elections/" + vote.id() + "/files/board"), APIResponse::ok);
+        return Files.write(directory.resolve("election.board"), download.body());
+    }
+
+    private void checkOffline(Path board, String counted) throws IOException {
+        Path policy = directory.resolve("log.policy");
+        Verdict verdict = CommunityVote.verify(board, "--policy", policy, "--tracking-code", counted);
+        assertThat(verdict.output())
+                .startsWith("VALID: ")
+                .contains("is counted", "5 of 9", "No: 1 (1 online, 0 on paper)", "Blank vote: 1 (0 online, 1 on paper)");
+        assertThat(verdict.exitCode()).isZero();
+        assertThat(CommunityVote.verify(board, "--policy", policy, "--tracking-code", "other").exitCode()).isOne();
+
+        // The first ballot was replaced, so only the ledger can show that it is missing.
+        List<String> lines = Files.readAllLines(board);
+        int first = lines.indexOf(lines.stream().filter(line -> line.contains(" BALLOT ")).findFirst().orElseThrow());
+        for (Consumer<List<String>> forgery : List.<Consumer<List<String>>>of(
+                copy -> copy.remove(first),
+                copy -> copy.add(first, copy.get(first)),
+                copy -> copy.set(first, copy.get(first + 1)),
+                copy -> copy.set(1, copy.get(1).replace("\\\"counts\\\":[[0,0,1]]", "\\\"counts\\\":[[0,1,0]]")))) {
+            List<String> copy = new ArrayList<>(lines);
+            forgery.accept(copy);
+            if (!copy.get(1).equals(lines.get(1))) { // the receipt now has the false result too
+                copy.set(copy.size() - 1, copy.getLast().replace("[[0,0,1]]", "[[0,1,0]]"));
+            }
+            Verdict forged = CommunityVote.verify(Files.write(directory.resolve("forged.board"), copy), "--policy", policy);
+            assertThat(forged.output()).startsWith("NOT VALID: The entries are not proven");
+            assertThat(forged.exitCode()).isOne();
+        }
+    }
+
+    private Page open(String user, String language, int width, String path) {
+        Page page = console.openAs(user, language, ColorScheme.LIGHT, width, 800);
+        page.onRequest(request -> sent.append(request.url()).append(request.postData()));
+        page.navigate(path);
+        return page;
+    }
+
+    private static void activate(Page page, Locator target) {
+        tabTo(page, target);
+        page.keyboard().press("Enter");
+    }
+
+    /** Presses Tab or Shift+Tab until the target has the focus. */
+    private static void tabTo(Page page, Locator target) {
+        target.waitFor();
+        for (int presses = 0; presses < MAX_TABS; presses++) {
+            String key = (String) target.evaluate("""
+                    target => target === document.activeElement ? '' :
+                      target.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab'""");
+            if (key.isEmpty()) {
+                return;
+            }
+            page.keyboard().press(key);
+        }
+        throw new AssertionError("the keyboard does not reach " + target);
+    }
+}

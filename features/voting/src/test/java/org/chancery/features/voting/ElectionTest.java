@@ -1,0 +1,203 @@
+package org.chancery.features.voting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+import static org.chancery.features.voting.CommunityVote.CLERK;
+import static org.chancery.features.voting.CommunityVote.PATIENCE;
+import static org.chancery.features.voting.CommunityVote.PERIOD;
+import static org.chancery.features.voting.CommunityVote.ROLL;
+import static org.chancery.features.voting.CommunityVote.STRANGER;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EachDatabase;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.LicenceNodeFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.gate.LedgerPlaintextFixture;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.scenario.ScenarioActors;
+import org.chancery.features.voting.ElectionService.Booth;
+import org.chancery.features.voting.ElectionService.Outcome;
+import org.chancery.features.voting.ElectionService.Phase;
+import org.chancery.features.voting.ElectionService.Round;
+import org.chancery.features.voting.belenios.Ballot;
+import org.chancery.features.voting.belenios.ElectionFixture;
+import org.chancery.features.voting.belenios.ElectionParameters;
+import org.chancery.features.voting.belenios.EncryptedTally;
+import org.chancery.features.voting.belenios.KeyCeremony;
+import org.chancery.features.voting.belenios.MessageCodec;
+import org.chancery.features.voting.belenios.SimulatedTrustee;
+import org.chancery.features.voting.belenios.VoterCredential;
+import org.chancery.features.voting.board.BulletinBoard.Turnout;
+import org.chancery.features.voting.engine.ElectionSimulator;
+import org.chancery.features.voting.engine.TrusteeMessages;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Holds elections on a gated node, with two of three trustees. */
+@EachDatabase
+class ElectionTest {
+
+    private static final String MOVED_AWAY = "650102199003070048";
+    private static final InMemoryLedger LEDGER = CommunityVote.newLedger();
+    private static final InMemorySubjectKeyStore KEYS = new InMemorySubjectKeyStore();
+    private static final AdvancingClock CLOCK = new AdvancingClock();
+    private static EngineNode engine;
+    private static ElectionService elections;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        engine = (EngineNode) EngineNode.start(CommunityVote.config("engine-1", directory, CLOCK), LEDGER, KEYS);
+        elections = engine.service(ElectionService.class);
+        CommunityVote.loadRoll(engine);
+        CommunityVote.load(engine, Map.of("citizenId", MOVED_AWAY, "voterName", "刘示例"));
+        CommunityVote.load(engine, Map.of("citizenId", MOVED_AWAY, "voterName", "刘示例", "closed", "true"));
+    }
+
+    @AfterAll
+    static void stop() {
+        try (EngineNode closing = engine) {
+            LicenceNodeFixture.assertMatchesLedger(closing);
+            assertThat(EngineNode.checkConformance(LEDGER, Locale.ENGLISH, CLOCK).findings()).isEmpty();
+            assertThat(LedgerPlaintextFixture.read(LEDGER)).doesNotContain(ROLL);
+        }
+    }
+
+    @Test
+    void refusedBallotsCountNothing() {
+        CommunityVote vote = CommunityVote.begin(engine);
+        Actor voter = vote.voter(0);
+        assertRefused("election.not-open", () -> elections.enterBooth(voter, vote.id()));
+        ElectionSimulator simulator = vote.open().simulator();
+        Booth booth = elections.enterBooth(voter, vote.id());
+        ElectionParameters parameters = ElectionParameters.parse(booth.parameters());
+        VoterCredential credential = new VoterCredential(vote.id(), booth.credential());
+        String valid = simulator.createBallot(voter, 1).text();
+        Ballot neighbours = simulator.createBallot(vote.voter(1), 1);
+
+        assertRefused("election.unverified", () -> elections.cast(ScenarioActors.APPLICANT, vote.id(), valid));
+        assertRefused("election.not-on-roll", () -> elections.cast(simulator.voter(STRANGER), vote.id(), valid));
+        assertRefused("election.not-on-roll", () -> elections.cast(simulator.voter(MOVED_AWAY), vote.id(), valid));
+        Map.of(
+                        neighbours.text(), "election.other-credential",
+                        Ballot.sign(parameters, credential, neighbours.answers()).text(), "protocol.ballot-proof",
+                        Ballot.create(parameters, credential, List.of(List.of(0, 1, 1))).text(), "protocol.ballot-proof",
+                        valid.substring(1), "protocol.malformed",
+                        " ".repeat(ElectionService.MAX_MESSAGE_LENGTH) + valid, "protocol.malformed")
+                .forEach((ballot, code) -> assertRefused(code, () -> elections.cast(voter, vote.id(), ballot)));
+        CLOCK.advance(PERIOD);
+        assertRefused("election.not-open", () -> elections.cast(voter, vote.id(), valid));
+
+        assertThat(vote.board().turnout()).isEqualTo(new Turnout(4, 0, 0, 0, 0, 0));
+    }
+
+    @Test
+    void repeatedBallotCountsOnceAndAnOldOneCannotBeRestored() {
+        CommunityVote vote = CommunityVote.begin(engine).open();
+        Actor voter = vote.voter(0);
+        String first = vote.simulator().createBallot(voter, 2).text();
+        String code = elections.cast(voter, vote.id(), first);
+        assertThat(elections.cast(voter, vote.id(), first)).isEqualTo(code).isEqualTo(MessageCodec.fingerprint(first));
+
+        String last = vote.simulator().vote(voter, 1);
+
+        assertRefused("election.replaced", () -> elections.cast(voter, vote.id(), first));
+        assertThat(elections.enterBooth(voter, vote.id()).lastTrackingCode()).contains(last);
+        assertThat(vote.board().turnout().ballots()).isEqualTo(2);
+    }
+
+    @Test
+    void paperVoteOverridesUntilTheBoxIsSealedAndThenTheLinkIsGone() {
+        CommunityVote vote = CommunityVote.begin(engine).open();
+        vote.simulator().vote(vote.voter(0), 1);
+        vote.simulator().vote(vote.voter(1), 1);
+        String credential = elections.enterBooth(vote.voter(1), vote.id()).credential();
+        List<String> both = ROLL.subList(0, 2);
+        assertRefused("election.polling-only", () -> elections.recordPaperVoters(ScenarioActors.named("audit"), vote.id(), both, true));
+        assertRefused("election.paper-unknown", () -> elections.recordPaperVoters(CLERK, vote.id(), List.of(ROLL.get(2), STRANGER, ""), true));
+        assertRefused("election.not-tallied", () -> elections.exportArchive(vote.id()));
+
+        elections.recordPaperVoters(CLERK, vote.id(), both, true);
+        elections.recordPaperVoters(CLERK, vote.id(), ROLL.subList(1, 2), false);
+        assertThat(KEYS.find("election:" + vote.id())).isPresent();
+        CLOCK.advance(PERIOD);
+        vote.countPaper(0, 1, 0);
+        vote.awaitPhase(Phase.DECRYPTING);
+
+        assertThat(KEYS.isErased("election:" + vote.id())).isTrue();
+        assertRefused("election.no-paper-votes", () -> elections.recordPaperVoters(CLERK, vote.id(), both, true));
+        vote.decrypt(3, 1);
+        assertThat(vote.board().outcome()).contains(new Outcome(List.of(0, 1, 0), List.of(0, 0, 1), List.of(1, 3)));
+        assertThat(LedgerPlaintextFixture.read(LEDGER)).doesNotContain(credential);
+    }
+
+    @Test
+    void eachSeatTakesOnePersonOfItsGroupAndOneMessageARound() {
+        CommunityVote vote = CommunityVote.begin(engine);
+        ElectionSimulator simulator = vote.simulator();
+        String first = MessageCodec.write(simulator.createMessage(1, Round.CERTIFICATE));
+        String second = MessageCodec.write(simulator.createMessage(2, Round.CERTIFICATE));
+        Actor inBoth = new Actor("p-both", "civil", Set.of(Actor.Role.CLERK), Set.of("civil", "court"));
+
+        assertRefused("election.trustees-only", () -> elections.submit(simulator.member(2), vote.id(), 1, Round.CERTIFICATE, first));
+        assertRefused("election.trustees-only", () -> elections.listTrusteeMessages(ScenarioActors.named("tax"), vote.id()));
+        assertRefused("protocol.key-ceremony", () -> elections.submit(inBoth, vote.id(), 1, Round.CERTIFICATE, second));
+        elections.submit(inBoth, vote.id(), 1, Round.CERTIFICATE, first);
+        assertRefused("election.other-round", () -> elections.submit(CLERK, vote.id(), 1, Round.CERTIFICATE, first));
+        assertRefused("election.other-round", () -> elections.submit(inBoth, vote.id(), 1, Round.POLYNOMIAL, "{}"));
+        assertRefused("election.second-seat", () -> elections.submit(inBoth, vote.id(), 2, Round.CERTIFICATE, second));
+
+        assertThat(elections.get(vote.id()).messageCounts()).containsExactly(1, 0, 0);
+    }
+
+    @Test
+    void falseDecryptionsCountNothing() {
+        CommunityVote vote = CommunityVote.begin(engine).open();
+        ElectionSimulator simulator = vote.simulator();
+        simulator.vote(vote.voter(0), 2);
+        CLOCK.advance(PERIOD);
+        vote.countPaper(0, 0, 0);
+        vote.awaitPhase(Phase.DECRYPTING);
+        String others = MessageCodec.write(simulator.createMessage(2, Round.DECRYPTION));
+        assertRefused("protocol.decryption", () -> elections.submit(CLERK, vote.id(), 1, Round.DECRYPTION, others));
+        String forged = MessageCodec.write(ElectionFixture.forgeDecryption(
+                new SimulatedTrustee(vote.id() + 1, KeyCeremony.Context.of(3, 2, 1)),
+                new TrusteeMessages(2, elections.listTrusteeMessages(CLERK, vote.id())).polynomials(),
+                ElectionParameters.parse(vote.board().parameters()),
+                MessageCodec.read(vote.board().tally().orElseThrow(), EncryptedTally.class)));
+
+        elections.submit(CLERK, vote.id(), 1, Round.DECRYPTION, forged);
+        vote.decrypt(2, 3);
+
+        assertThat(vote.board().outcome()).contains(new Outcome(List.of(0, 0, 1), List.of(0, 0, 0), List.of(2, 3)));
+    }
+
+    @Test
+    void electionOfAnEndedCaseIsCancelledAndItsKeyErased() {
+        CommunityVote vote = CommunityVote.begin(engine);
+
+        CLOCK.advance(Duration.ofDays(6));
+
+        vote.awaitPhase(Phase.CANCELLED);
+        await().atMost(PATIENCE).until(() -> KEYS.isErased("election:" + vote.id()));
+        assertRefused("election.other-round", () -> vote.simulator().submit(1, Round.CERTIFICATE));
+    }
+
+    private static void assertRefused(String code, ThrowingCallable action) {
+        EngineException error = catchThrowableOfType(EngineException.class, action);
+        assertThat(error).as(code).isNotNull();
+        assertThat(error instanceof EngineException.InvalidInput invalid ? invalid.problems().getFirst().code() : error.code())
+                .isEqualTo(code);
+    }
+}

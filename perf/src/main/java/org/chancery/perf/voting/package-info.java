@@ -1,0 +1,2 @@
+/** The benchmark of elections. */
+package org.chancery.perf.voting;
