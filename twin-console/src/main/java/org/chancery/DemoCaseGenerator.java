@@ -217,13 +217,12 @@ class DemoCaseGenerator {
         return new Actor("p-" + UUID.randomUUID(), "public", Set.of(Actor.Role.APPLICANT), Set.of());
     }
 
-    /** @param name a group, with {@code #2} for its second member */
+    /** @param name see {@link ScenarioActors#named} */
     private Actor member(String name) {
-        String[] parts = name.split("#");
         List<DemoAccounts.DemoUser> members = DemoAccounts.ALL.stream()
-                .filter(user -> user.groups().contains(parts[0]))
+                .filter(user -> user.groups().containsAll(ScenarioActors.groupsOf(name)))
                 .toList();
-        return account((parts.length == 1 ? members.getFirst() : members.getLast()).username());
+        return account((name.contains("#") ? members.getLast() : members.getFirst()).username());
     }
 
     private Actor account(String username) {

@@ -23,7 +23,7 @@ final class ScenarioPageGenerator {
                 status is GRANTED
                 ```
 
-                Name steps and rules by their ids. A fact is a variable, and `close` is the office's closing time.
+                Name steps and rules by their ids. A fact is a variable, and `close` is the office's closing time. `amr#2` is a second clerk of `amr`, and `amr+amr-seals` a clerk in both groups.
 
                 | Indented line | Meaning |
                 |---|---|

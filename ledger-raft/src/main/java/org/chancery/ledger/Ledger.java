@@ -1,6 +1,7 @@
 package org.chancery.ledger;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -81,6 +82,14 @@ public interface Ledger extends TileReader, AutoCloseable {
 
     /** Returns this node's latest signed checkpoint (C2SP tlog-checkpoint), without cosignatures. */
     Checkpoint checkpoint();
+
+    /**
+     * Returns when the Ed25519 key that signs checkpoints replaced its predecessor. Empty for the log's first key, or if
+     * this node's key history does not have that change yet.
+     */
+    default Optional<Instant> logKeyAddedAt() {
+        return Optional.empty();
+    }
 
     /** Returns messaging to members in other processes; empty if all members run in this process. */
     Optional<ClusterMessaging> messaging();

@@ -189,6 +189,21 @@ class TaskTemplateScenariosTest {
         assertThat(play(WORKBENCH, files, "a notice says Welcome")).isPresent();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "weather = fine, scenario.one-of",
+        "openCases = many, scenario.differs",
+        "nodes = voter-1, scenario.differs",
+        "logKeySince = yesterday, scenario.differs"
+    })
+    void invalidNodeFactIsRefused(String value, String code) {
+        assertThat(play(WORKBENCH, STARTER, "the node reports\n    " + value)
+                        .orElseThrow()
+                        .reasons())
+                .extracting(ScenarioService.Reason::code)
+                .containsExactly(code);
+    }
+
     /** Hashes a document once the starter's permit has been granted. */
     private static ModelFiles hashingAfterGrant(String properties) {
         String process = with("hashDocument; " + properties)
@@ -248,6 +263,9 @@ class TaskTemplateScenariosTest {
             setDeadline; period=3; deadlineIn=due; extensionDays=2                   | model.unknown-property
             startLegalClock; promised=1; statutory=2; pauseReasons=LUNCH=1           | model.template.pauseReasons
             startLegalClock; promised=1; statutory=2; pauseReasons=TENDER=1,TENDER=2 | model.template.pauseReasons
+            readNode; nodeFacts=openCases, weather                                   | model.template.nodeFacts
+            readNode; nodeFacts=request=openCases                                    | model.template.field
+            readGroups; groupsIn=applicant                                           | model.template.groupsIn
             hashDocument; fileNameIn=file                                            | model.template.hashIn
             hashDocument; hashIn=hash; fileNameIn=hash                               | model.template.fileNameIn
             hashDocument; hashIn=request                                             | model.template.field

@@ -19,7 +19,6 @@ import org.chancery.engine.gate.BusinessTransition;
 import org.chancery.engine.identity.ApprovalPolicy;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.register.RegisterRepository;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.ClusterMembership.Rejection;
 import org.chancery.ledger.MembershipChange;
@@ -150,8 +149,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
             decide(repository, proposal, true, step(actor, approval.member()));
             Map<String, Object> members = membership.transitionFields(proposal.change(), proposal.approval(), approval);
             if (members.get("generation") instanceof String generation) {
-                new RegisterRepository(connection)
-                        .putIfAbsent("group-key", generation, "renewed"); // covered by this record
+                new GroupKeyRepository(connection).add(generation, clock.instant()); // covered by this record
             }
             BusinessTransition approved = transition(ClusterMembership.CHANGE_TYPE);
             members.forEach(approved::with);

@@ -51,6 +51,10 @@ public record ModuleContext(
 
     /** Returns whether the engine only runs scenarios. It then has no witnesses and must start no threads. */
     public boolean isSandbox() {
+        return isSandbox(config);
+    }
+
+    public static boolean isSandbox(EngineConfig config) {
         return config.nodeId().equals(SandboxEngine.NAME) && config.database() instanceof EngineConfig.Database.Memory;
     }
 

@@ -144,6 +144,7 @@ public final class EngineNode implements Engine {
             shard.replicas().add(createReplica(new TransactionRunner(settings)));
             EngineCacheInvalidator caches = new EngineCacheInvalidator(settings);
             gate.onRejection(caches::invalidateAll);
+            gate.onCommit(shard.replicas().commits()::add);
             gate.onCacheInvalidation(components.models()::clearCache);
             deployer = new StartupDeployer(() -> retry.get(() -> {
                 components.deployServices().run();

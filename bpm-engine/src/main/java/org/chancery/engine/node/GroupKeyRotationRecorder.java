@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.membership.GroupKeyRepository;
 import org.chancery.engine.persistence.CaseEventRecorder;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.register.RegisterRepository;
 import org.chancery.ledger.GroupCipher.Rotation;
 import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
@@ -25,8 +25,6 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
  * {@code voter-key-renewed}.
  */
 final class GroupKeyRotationRecorder implements Runnable {
-
-    private static final String REGISTER = "group-key";
 
     private final TransactionRunner transactions;
     private final Ledger ledger;
@@ -60,15 +58,15 @@ final class GroupKeyRotationRecorder implements Runnable {
     }
 
     private static boolean insertIfAbsent(Connection connection, String key, Optional<Rotation> rotation) {
-        boolean inserted = new RegisterRepository(connection).putIfAbsent(REGISTER, key, "renewed");
+        Instant now = ClockUtil.getCurrentTime().toInstant();
+        boolean inserted = new GroupKeyRepository(connection).add(key, now);
         if (inserted) {
-            CaseEventRecorder.annotate(connection, transition(key, rotation));
+            CaseEventRecorder.annotate(connection, transition(key, rotation, now));
         }
         return inserted;
     }
 
-    private static BusinessTransition transition(String key, Optional<Rotation> rotation) {
-        Instant now = ClockUtil.getCurrentTime().toInstant();
+    private static BusinessTransition transition(String key, Optional<Rotation> rotation, Instant now) {
         boolean ofVoter =
                 rotation.filter(one -> one.reason() == Rotation.Reason.MISSING).isPresent();
         BusinessTransition recorded = ofVoter

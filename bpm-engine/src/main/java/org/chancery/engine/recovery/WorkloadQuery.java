@@ -11,7 +11,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.NodeWorkload;
 import org.chancery.engine.gate.DatabaseOutageClassifier;
 
-/** Counts a node's pending work. It bypasses the gate, so it also works while the gate is closed. */
+/** Counts a node's pending work. */
 public final class WorkloadQuery {
 
     /** A case is a root process instance. */
@@ -25,22 +25,44 @@ public final class WorkloadQuery {
     private WorkloadQuery() {}
 
     /**
+     * Bypasses the gate, so it also works while the gate is closed.
+     *
      * @param database the ungated database
      * @throws EngineException if the database is unavailable
      */
     public static NodeWorkload count(Instant now, DataSource database) {
-        try (Connection connection = database.getConnection();
-                PreparedStatement query = connection.prepareStatement(COUNT)) {
-            query.setTimestamp(1, Timestamp.from(now));
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                return new NodeWorkload(row.getLong(1), row.getLong(2), row.getLong(3));
+        try (Connection connection = database.getConnection()) {
+            try {
+                return read(now, connection);
             } finally {
                 connection.rollback();
             }
         } catch (SQLException e) {
-            throw DatabaseOutageClassifier.classify(e)
-                    .orElseGet(() -> new EngineException.Failed("the workload could not be counted", e));
+            throw translate(e);
         }
+    }
+
+    /** Counts in a running transaction. */
+    public static NodeWorkload count(Instant now, Connection connection) {
+        try {
+            return read(now, connection);
+        } catch (SQLException e) {
+            throw translate(e);
+        }
+    }
+
+    private static NodeWorkload read(Instant now, Connection connection) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(COUNT)) {
+            query.setTimestamp(1, Timestamp.from(now));
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                return new NodeWorkload(row.getLong(1), row.getLong(2), row.getLong(3));
+            }
+        }
+    }
+
+    private static EngineException translate(SQLException e) {
+        return DatabaseOutageClassifier.classify(e)
+                .orElseGet(() -> new EngineException.Failed("the workload could not be counted", e));
     }
 }

@@ -1,5 +1,6 @@
 package org.chancery.engine.scenario;
 
+import java.util.List;
 import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
@@ -17,7 +18,8 @@ public final class ScenarioActors {
 
     /**
      * @param name a group name, which equals or starts with an organisation code; {@code amr#2} is a second member, for
-     *     separation of duties; {@code public} is the applicant, and {@code party:buyer} a party
+     *     separation of duties; {@code amr+amr-seals} is a member of both groups; {@code public} is the applicant, and
+     *     {@code party:buyer} a party
      */
     public static Actor named(String name) {
         if (name.startsWith(PARTY)) {
@@ -36,7 +38,11 @@ public final class ScenarioActors {
     }
 
     private static Actor member(String name, Set<Role> roles) {
-        String group = name.split("#", 2)[0];
-        return new Actor("p-" + name.replace('#', '.'), group.split("-", 2)[0], roles, Set.of(group));
+        return new Actor("p-" + name.replace('#', '.'), name.split("[-+#]", 2)[0], roles, groupsOf(name));
+    }
+
+    /** Returns the groups of a clerk's {@linkplain #named name}. */
+    public static Set<String> groupsOf(String name) {
+        return Set.copyOf(List.of(name.split("#", 2)[0].split("\\+")));
     }
 }

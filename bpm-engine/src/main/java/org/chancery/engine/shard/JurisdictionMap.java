@@ -34,6 +34,15 @@ public record JurisdictionMap(SortedMap<String, List<String>> byShard) {
         return findShard(code::startsWith).orElse(ShardRegistry.MAIN);
     }
 
+    /** Returns whether a new shard could take this code. */
+    public boolean isAssignable(String code) {
+        return code.matches(ShardRegistry.JURISDICTION_PATTERN) && findOverlap(code).isEmpty();
+    }
+
+    private Optional<String> findOverlap(String code) {
+        return findShard(other -> other.startsWith(code) || code.startsWith(other));
+    }
+
     private Optional<String> findShard(Predicate<String> jurisdiction) {
         return byShard.keySet().stream()
                 .filter(shard -> byShard.get(shard).stream().anyMatch(jurisdiction))
@@ -48,7 +57,7 @@ public record JurisdictionMap(SortedMap<String, List<String>> byShard) {
             throw invalid("shards.jurisdictions", Map.of("max", MAX_PER_SHARD));
         }
         for (String code : codes) {
-            findShard(other -> other.startsWith(code) || code.startsWith(other)).ifPresent(shard -> {
+            findOverlap(code).ifPresent(shard -> {
                 throw invalid("shards.overlap", Map.of("jurisdiction", code, "shard", shard));
             });
         }

@@ -18,6 +18,12 @@ public final class LocalShardReplicas {
     /** Well below the size of a connection pool. */
     private final Semaphore crossShardPermits = new Semaphore(4);
 
+    private final RecentCommits commits = new RecentCommits();
+
+    public RecentCommits commits() {
+        return commits;
+    }
+
     public void add(ShardReplica replica) {
         running.put(replica.name(), replica);
     }

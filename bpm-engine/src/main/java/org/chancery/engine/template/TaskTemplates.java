@@ -16,7 +16,8 @@ public final class TaskTemplates {
                             SetStatusTask.TEMPLATE,
                             StartClockTask.TEMPLATE,
                             SetDeadlineTask.TEMPLATE,
-                            ReadDateTask.TEMPLATE),
+                            ReadDateTask.TEMPLATE,
+                            ReadGroupsTask.TEMPLATE),
                     EngineModules.implementing(TemplateExtension.class).stream()
                             .flatMap(module -> module.taskTemplates().stream()))
             .toList();

@@ -1,6 +1,7 @@
 package org.chancery.ledger.verify;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashSet;
@@ -56,16 +57,32 @@ public record KeyHistory(List<String> receipts) {
 
     /** Returns the key events for the named log, without verifying the receipts. */
     public List<KeyEvent> events(String origin) {
-        List<KeyEvent> events = new ArrayList<>();
+        return records().stream()
+                .flatMap(record -> KeyEvent.findAll(record, origin).stream())
+                .toList();
+    }
+
+    /** Returns the time of the first record that adds this key, without verifying the receipts. */
+    public Optional<Instant> addedAt(VerifierKey key) {
+        return records().stream()
+                .filter(record -> KeyEvent.findAll(record, key.name()).stream()
+                        .anyMatch(event -> event instanceof KeyEvent.Added && key.equals(event.key())))
+                .flatMap(record -> StrictJson.parseObject(record).stream())
+                .flatMap(members -> CanonicalParser.instant(String.valueOf(members.get("time"))).stream())
+                .min(Instant::compareTo);
+    }
+
+    private List<String> records() {
+        List<String> records = new ArrayList<>();
         for (String receipt : receipts) {
             try {
                 ReceiptText read = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
-                events.addAll(KeyEvent.findAll(read.record(), origin));
+                records.add(read.record());
             } catch (MalformedTextException malformed) {
                 continue; // skip malformed receipts
             }
         }
-        return events;
+        return records;
     }
 
     /** Returns the union with another history. */

@@ -75,6 +75,11 @@ public final class DemoAccounts {
             clerk("data2", "安然", "An Ran", "data"),
             clerk("civil", "温婉", "Wen Wan", "civil"),
             clerk("approval", "孔捷", "Kong Jie", "approval"),
+            clerk("secretary", "文静", "Wen Jing", "consortium"),
+            new DemoUser("nodes", "程远", "Cheng Yuan", "consortium", Role.CLERK, Set.of("consortium-ops")),
+            delegate("delegate", "江涛", "Jiang Tao", "office"),
+            delegate("delegate2", "于晴", "Yu Qing", "tax"),
+            delegate("delegate3", "范宁", "Fan Ning", "bank"),
             new DemoUser("officer", "沈宁", "Shen Ning", "office", Role.DATA_OFFICER, Set.of()),
             new DemoUser("officer2", "罗岚", "Luo Lan", "office", Role.DATA_OFFICER, Set.of()),
             new DemoUser("admin", "高远", "Gao Yuan", "office", Role.ADMINISTRATOR, Set.of()),
@@ -94,6 +99,10 @@ public final class DemoAccounts {
 
     private static DemoUser clerk(String username, String zh, String en, String department) {
         return new DemoUser(username, zh, en, department, Role.CLERK, Set.of(department));
+    }
+
+    private static DemoUser delegate(String username, String zh, String en, String member) {
+        return new DemoUser(username, zh, en, "council", Role.CLERK, Set.of("council", "council-" + member));
     }
 
     /** Returns the accounts. Their pseudonyms are the same on every node. */

@@ -2,6 +2,7 @@ package org.chancery.ledger.raft.group;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ import org.chancery.ledger.raft.consensus.RaftSettings;
 import org.chancery.ledger.raft.keys.ClusterLogKeyManager;
 import org.chancery.ledger.raft.keys.GroupKeyManager;
 import org.chancery.ledger.raft.keys.LogKeyCoordinator;
+import org.chancery.ledger.raft.keys.LogKeyFiles;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.ClusterNodeRegistry;
 import org.chancery.ledger.raft.membership.LoopbackPorts;
@@ -221,6 +223,10 @@ public final class LocalVoterGroup implements AutoCloseable {
     /** The verifier key of the log (C2SP signed-note), one line. */
     public String verifierKey() {
         return keys.verifierKey().text();
+    }
+
+    Optional<Instant> logKeyAddedAt() {
+        return LogKeyFiles.main(config.data()).history().addedAt(keys.verifierKey());
     }
 
     /** Returns the keys with which this process currently signs checkpoints. */

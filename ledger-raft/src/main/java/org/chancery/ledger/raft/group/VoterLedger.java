@@ -1,6 +1,7 @@
 package org.chancery.ledger.raft.group;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -139,6 +140,11 @@ class VoterLedger implements Ledger {
                 newest,
                 witnesses().awaitCosigned(0, Duration.ZERO),
                 store().head().size());
+    }
+
+    @Override
+    public Optional<Instant> logKeyAddedAt() {
+        return group.logKeyAddedAt();
     }
 
     @Override

@@ -116,6 +116,17 @@ class LogKeyAdminIT {
     }
 
     @Test
+    void ledgerReportsWhenItsKeyWasAdded() throws IOException, MalformedTextException {
+        copy(rotated, data);
+        try (LedgerNode node = LedgerNode.start(config)) {
+            String added = new String(node.ledger().leaf(1).publicPart(), StandardCharsets.UTF_8);
+            assertThat(added)
+                    .contains("key-added", "\"time\":\"" + node.ledger().logKeyAddedAt().orElseThrow() + "\"");
+        }
+        assertThat(history().addedAt(key(firstKey))).isEmpty();
+    }
+
+    @Test
     @Requires(Tool.GO)
     void rotationKeepsTheLogAndItsReceipts() throws IOException, InterruptedException, MalformedTextException {
         copy(rotated, data);

@@ -1,0 +1,89 @@
+package org.chancery.engine.nodefacts;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.scenario.ScenarioInterpreter;
+import org.chancery.engine.scenario.ScenarioScript;
+import org.chancery.engine.scenario.ScenarioStepException;
+import org.chancery.engine.scenario.ScenarioValueCodec;
+import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateExtension;
+
+/** Provides {@code ${readNode}}, and the scenario sentence that sets what it reads in a sandbox. */
+public final class NodeFactsModule implements ServiceExtension, TemplateExtension, ScenarioExtension {
+
+    private static final List<Sentence> SENTENCES =
+            List.of(new Sentence(new SentenceWording("the node reports", "节点报告"), true, NodeFactsModule::simulate));
+
+    private record SimulatedNode(Map<String, Object> facts) implements SimulatedNodeService {
+
+        @Override
+        public void set(String fact, Object value) {
+            facts.put(fact, value);
+        }
+    }
+
+    @Override
+    public String id() {
+        return "nodefacts";
+    }
+
+    @Override
+    public List<TaskTemplate> taskTemplates() {
+        return List.of(ReadNodeTask.TEMPLATE);
+    }
+
+    @Override
+    public List<Sentence> sentences() {
+        return SENTENCES;
+    }
+
+    @Override
+    public void register(ModuleContext c) {
+        if (c.isSandbox()) {
+            c.services().register(SimulatedNodeService.class, new SimulatedNode(new HashMap<>()));
+        }
+    }
+
+    private static void simulate(ScenarioScript.Line line, ScenarioInterpreter run) {
+        SimulatedNodeService node = run.driver().environment().service(SimulatedNodeService.class);
+        ScenarioValueCodec.toVariables(line.values()).forEach((key, value) -> {
+            NodeFact fact = NodeFact.find(key)
+                    .orElseThrow(() -> new ScenarioStepException(
+                            "scenario.one-of",
+                            "word",
+                            key,
+                            "words",
+                            Stream.of(NodeFact.values()).map(known -> known.key).toList()));
+            node.set(
+                    key,
+                    convert(fact, value)
+                            .orElseThrow(() -> new ScenarioStepException(
+                                    "scenario.differs", "expected", fact.type, "found", String.valueOf(value))));
+        });
+    }
+
+    /** Returns empty if the value is not of the fact's type. */
+    private static Optional<?> convert(NodeFact fact, Object value) {
+        Optional<Object> given = Optional.ofNullable(value);
+        try {
+            return switch (fact.type) {
+                case NUMBER -> given.filter(Long.class::isInstance);
+                case LIST -> given.filter(List.class::isInstance);
+                case DATE -> given.map(day -> LocalDate.parse(day.toString()));
+                default -> given.map(Object::toString);
+            };
+        } catch (DateTimeParseException notADate) {
+            return Optional.empty();
+        }
+    }
+}

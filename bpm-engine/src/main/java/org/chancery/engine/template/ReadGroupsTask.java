@@ -1,0 +1,37 @@
+package org.chancery.engine.template;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.TemplateDescriptor.Property;
+import org.chancery.engine.expression.StaticType;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.identity.TaskAssignment;
+
+/**
+ * Stores the sorted groups of the account whose command runs the step, usually that of whoever completed the task before
+ * it. Groups of positions and of absent colleagues are left out. The list is empty if the engine itself acts.
+ */
+record ReadGroupsTask(String groupsIn) implements TemplateTask {
+
+    private static final Property GROUPS_IN = Property.required("groupsIn", TemplateProperties.VARIABLE);
+
+    static final TaskTemplate TEMPLATE = new TaskTemplate(
+            "readGroups",
+            TemplateDescriptor.Shape.SERVICE_TASK,
+            List.of(GROUPS_IN),
+            task -> new ReadGroupsTask(task.getTarget(GROUPS_IN)));
+
+    @Override
+    public void run(Context context) {
+        Set<String> groups =
+                ActorContext.current().map(TaskAssignment::departments).orElse(Set.of());
+        context.setVariable(groupsIn, groups.stream().sorted().toList());
+    }
+
+    @Override
+    public Map<String, StaticType> outputs() {
+        return Map.of(groupsIn, StaticType.LIST);
+    }
+}
