@@ -37,6 +37,8 @@ import org.springframework.util.unit.DataSize;
  * @param exampleCases whether a demo without cases creates a few hundred; `chancery run` sets it, unless `--empty` is given
  * @param directDeployment whether an analyst may deploy over REST without a second approver; for development and test
  *     pipelines; must be the same on all nodes
+ * @param approverCertificate the register, such as {@code staff-certificates}, in which the approver of a release must
+ *     hold a valid certificate; turns direct deployment off; must be the same on all nodes
  */
 @ConfigurationProperties("chancery")
 public record ChanceryProperties(
@@ -57,7 +59,8 @@ public record ChanceryProperties(
         @DefaultValue("") Path operatorToken,
         @DefaultValue("false") boolean withDatabase,
         @DefaultValue("false") boolean exampleCases,
-        @DefaultValue("false") boolean directDeployment) {
+        @DefaultValue("false") boolean directDeployment,
+        @DefaultValue("") String approverCertificate) {
 
     public ChanceryProperties {
         if (archiveAfter.isNegative()) {

@@ -233,7 +233,7 @@ class NodeConfiguration {
             services.replaceAll(ShippedPacks::withDemoData);
         }
 
-        return new EngineConfig(
+        EngineConfig config = new EngineConfig(
                         "engine-1", database(properties), clock, services, StandardFieldChecks.all(clock, legal), true)
                 .withDataDirectory(properties.data().resolve("engine"))
                 .withFilingsPerHour(properties.filingsPerHour())
@@ -242,6 +242,8 @@ class NodeConfiguration {
                         properties.retention().accessLogs(),
                         properties.retention().notifications()))
                 .withDirectDeployment(properties.directDeployment());
+        String certificate = properties.approverCertificate().strip();
+        return certificate.isEmpty() ? config : config.withApproverCertificate(certificate);
     }
 
     /** @throws CalendarLoadException if the custom calendars are unusable; there is no fallback */

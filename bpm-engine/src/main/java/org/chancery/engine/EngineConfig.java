@@ -27,6 +27,8 @@ import org.chancery.ledger.proof.NodeSigningKey;
  * @param channels the channels that send notifications while this node is leader
  * @param documents the policy for documents attached to cases
  * @param directDeployment whether a single analyst may deploy without an approved {@linkplain ReleaseService release}
+ * @param approverCertificate the register in which the approver of a release must hold a valid certificate. It turns
+ *     {@code directDeployment} off, which would bypass it.
  * @param timers background task intervals
  * @param filingsPerHour applications that one account may submit to each shard
  * @param archiveDelay the time after which an ended case leaves the database; empty if it and old access logs stay
@@ -46,6 +48,7 @@ public record EngineConfig(
         List<NotificationChannel> channels,
         DocumentPolicy documents,
         boolean directDeployment,
+        Optional<String> approverCertificate,
         TimerSettings timers,
         int filingsPerHour,
         Optional<Duration> archiveDelay,
@@ -58,6 +61,7 @@ public record EngineConfig(
         services = List.copyOf(services);
         checks = Map.copyOf(checks);
         channels = List.copyOf(channels);
+        directDeployment = directDeployment && approverCertificate.isEmpty();
     }
 
     /** Creates a configuration with unsigned records, direct deployment, no limit on filings and no archiving. */
@@ -81,6 +85,7 @@ public record EngineConfig(
                 List.of(),
                 DocumentPolicy.DEFAULT,
                 true,
+                Optional.empty(),
                 TimerSettings.DEFAULT,
                 Integer.MAX_VALUE,
                 Optional.empty(),
@@ -121,6 +126,11 @@ public record EngineConfig(
     /** Returns a copy that allows or forbids deployment by a single analyst. */
     public EngineConfig withDirectDeployment(boolean allowed) {
         return with(copy -> copy.directDeployment = allowed);
+    }
+
+    /** Returns a copy in which only the holders of a certificate in this register approve releases. */
+    public EngineConfig withApproverCertificate(String register) {
+        return with(copy -> copy.approverCertificate = Optional.of(register));
     }
 
     /** Returns a copy that runs its background tasks at these intervals. */
@@ -183,6 +193,7 @@ public record EngineConfig(
                 copy.channels,
                 copy.documents,
                 copy.directDeployment,
+                copy.approverCertificate,
                 copy.timers,
                 copy.filingsPerHour,
                 copy.archiveDelay,
@@ -200,6 +211,7 @@ public record EngineConfig(
         List<NotificationChannel> channels = channels();
         DocumentPolicy documents = documents();
         boolean directDeployment = directDeployment();
+        Optional<String> approverCertificate = approverCertificate();
         TimerSettings timers = timers();
         int filingsPerHour = filingsPerHour();
         Optional<Duration> archiveDelay = archiveDelay();

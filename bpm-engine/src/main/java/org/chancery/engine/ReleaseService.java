@@ -47,7 +47,8 @@ public interface ReleaseService {
     String propose(Actor actor, Terms terms, Evidence evidence);
 
     /**
-     * Approves a proposal and closes the draft. Without an effective date, the same record deploys it.
+     * Approves a proposal and closes the draft. Without an effective date, the same record deploys it. The approver
+     * needs the {@linkplain EngineConfig#approverCertificate certificate}, if one is configured, only at this moment.
      *
      * @throws EngineException.NotPermitted with the code from {@link #approvalBlocker}
      */

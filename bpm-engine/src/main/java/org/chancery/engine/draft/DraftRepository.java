@@ -46,6 +46,19 @@ public record DraftRepository(Connection connection) {
                 id);
     }
 
+    /** Returns the latest revision of the service's most recently changed open draft that only this person has saved. */
+    public Optional<ModelRevisionRef.DraftRevision> findOwnWork(String person, String service) {
+        return Jdbc.first(
+                        connection,
+                        SELECT_ALL + "d where STATE_ = 'OPEN' and SERVICE_ = ? and not exists"
+                                + " (select 1 from CH_MODEL_REVISION r where r.DRAFT_ = d.ID_ and r.BY_ <> ?)"
+                                + " order by CHANGED_AT_ desc, ID_ limit 1",
+                        DraftRepository::mapRow,
+                        service,
+                        person)
+                .map(Draft::latestRevision);
+    }
+
     List<Draft> findOpen() {
         return Jdbc.query(
                 connection,

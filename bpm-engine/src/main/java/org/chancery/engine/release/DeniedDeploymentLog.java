@@ -46,6 +46,7 @@ public final class DeniedDeploymentLog {
             "workbench.analysts-only",
             "model.deploy-not-permitted",
             "release.same-person",
+            ReleasePreconditions.NOT_CERTIFIED,
             ReleaseOnlyDeploymentGuard.ERROR_CODE);
 
     /** The monitored commands. The first argument of each is the actor. */

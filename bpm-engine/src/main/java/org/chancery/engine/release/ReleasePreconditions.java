@@ -4,6 +4,7 @@ import static org.chancery.engine.draft.WorkbenchPermissions.APPROVAL;
 
 import java.sql.Connection;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.DraftService.Draft;
 import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.ProcessAdminService.Mapping;
@@ -36,9 +38,19 @@ import org.chancery.engine.model.ProcessMetadata;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.shard.ShardContext;
 
-/** Checks the preconditions for proposing, approving and deploying a release. Must be used in a transaction. */
+/**
+ * Checks the preconditions for proposing, approving and deploying a release. Must be used in a transaction.
+ *
+ * @param approverCertificate the register of the certificate that an approver needs, if any
+ */
 record ReleasePreconditions(
-        DefaultModelService models, DeploymentHistory history, ShardContext shard, ReleaseDates dates) {
+        DefaultModelService models,
+        DeploymentHistory history,
+        ShardContext shard,
+        ReleaseDates dates,
+        Optional<String> approverCertificate) {
+
+    static final String NOT_CERTIFIED = "release.not-certified";
 
     /** Maximum total length of a mapping's ids. A batch can store twice as much. */
     private static final int MAX_MAPPING_LENGTH = 10_000;
@@ -86,6 +98,7 @@ record ReleasePreconditions(
         Evidence evidence = proposed.evidence();
         return checkState(proposed, State.PROPOSED)
                 .or(() -> checkIndependentApprover(connection, actor, proposed))
+                .or(() -> checkCertificate(connection, actor, now))
                 .or(() -> checkDraft(new DraftRepository(connection).get(proposed.draft()), evidence))
                 .or(() -> blockUnless(!dates.havePassed(proposed.terms(), now), "release.date-passed"))
                 .or(() -> checkFiles(
@@ -94,6 +107,15 @@ record ReleasePreconditions(
                         proposed.base(),
                         new DraftRevisionRepository(connection).files(evidence.revision())))
                 .or(() -> checkMigrationPolicy(repository, evidence.revision(), proposed.terms(), now));
+    }
+
+    /** Denies everyone if no installed module knows the register. */
+    private Optional<Blocker> checkCertificate(Connection connection, Actor approver, Instant now) {
+        LocalDate today = LocalDate.ofInstant(now, dates.zone());
+        return approverCertificate
+                .filter(register -> EngineModules.implementing(CertificateExtension.class).stream()
+                        .noneMatch(module -> module.isCertified(connection, register, approver.personId(), today)))
+                .map(register -> new Blocker(NOT_CERTIFIED, Map.of("register", register)));
     }
 
     static Optional<Blocker> checkState(Release release, State expected) {

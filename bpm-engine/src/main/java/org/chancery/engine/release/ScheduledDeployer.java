@@ -68,7 +68,8 @@ public final class ScheduledDeployer {
         this.clock = config.clock();
         DeploymentHistory history = new DeploymentHistory(engine, models.files());
         ZoneId zone = config.businessCalendar().map(BusinessCalendar::zone).orElse(ZoneOffset.UTC);
-        this.preconditions = new ReleasePreconditions(models, history, shard, new ReleaseDates(zone));
+        this.preconditions =
+                new ReleasePreconditions(models, history, shard, new ReleaseDates(zone), config.approverCertificate());
         this.deniedAttempts = new DeniedDeploymentLog(transactions, ledger, clock);
         this.bundled = new BundledServiceDeployer(config.services(), models, history, deniedAttempts);
         this.periods = new VersionPeriodReader(ledger, models, new DeploymentLeafFinder(ledger));

@@ -90,6 +90,32 @@ public final class DefaultScenarioService implements ScenarioService {
         return new Report(List.copyOf(results), subject.coverage().total());
     }
 
+    /**
+     * Runs exercises on a learner's draft, in a sandbox without other services, and returns the names of those that
+     * pass. Stops if the files cannot be deployed or a run takes too long.
+     *
+     * @throws org.chancery.engine.EngineException.NotPermitted if the sandboxes stay busy
+     */
+    public List<String> findSolved(ModelFiles draft, Map<String, LabExercise> exercises) {
+        SandboxScenarioRun.TestSubject subject = testSubject(draft);
+        List<String> solved = new ArrayList<>();
+        for (Map.Entry<String, LabExercise> exercise : exercises.entrySet()) {
+            SandboxScenarioRun.TestSubject used =
+                    exercise.getValue().needsRecording() ? subject : subject.withoutDefaults();
+            for (ScenarioScript attempt : exercise.getValue().attempts(draft)) {
+                Optional<Failure> failure =
+                        runScenario(List.of(), used, exercise.getKey(), attempt).failure();
+                if (failure.isEmpty()) {
+                    solved.add(exercise.getKey());
+                    break;
+                } else if (failure.get().line() == 0) {
+                    return solved;
+                }
+            }
+        }
+        return solved;
+    }
+
     @Override
     public Set<String> sharedFiles(ModelFiles files) {
         SortedMap<String, String> shared = files.filterBySuffix(ModelFiles.SCENARIO);

@@ -55,6 +55,10 @@ final class SandboxScenarioRun {
                     ScenarioScript.findSharedDefaults(files.filterBySuffix(ModelFiles.SCENARIO)),
                     calendar);
         }
+
+        TestSubject withoutDefaults() {
+            return new TestSubject(files, coverage, Optional.empty(), calendar);
+        }
     }
 
     /** Returns the first process in the files, preferring one that accepts applications. */

@@ -66,6 +66,11 @@ public final class ScenarioScript {
         parseError = parse(text.replace("\uFEFF", "").lines().iterator());
     }
 
+    ScenarioScript(List<Line> parsed) {
+        lines.addAll(parsed);
+        parseError = Optional.empty();
+    }
+
     private Optional<ScenarioService.Failure> parse(Iterator<String> text) {
         for (int number = 1; text.hasNext(); number++) {
             String line = text.next();

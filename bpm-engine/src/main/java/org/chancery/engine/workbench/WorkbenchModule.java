@@ -10,6 +10,7 @@ import org.chancery.engine.backtest.DefaultBacktestService;
 import org.chancery.engine.cases.PublicReasonValidator;
 import org.chancery.engine.command.ServiceRegistry;
 import org.chancery.engine.draft.DefaultDraftService;
+import org.chancery.engine.lab.LabGrader;
 import org.chancery.engine.model.DefaultModelCheckService;
 import org.chancery.engine.modeldiff.ModelFilesDiff;
 import org.chancery.engine.module.ModuleContext;
@@ -17,7 +18,7 @@ import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.release.DefaultReleaseService;
 import org.chancery.engine.scenario.DefaultScenarioService;
 
-/** Provides drafts, checks, comparisons, scenarios, backtests and releases. */
+/** Provides drafts, checks, comparisons, scenarios, backtests and releases, and grades labs. */
 public final class WorkbenchModule implements ServiceExtension {
 
     @Override
@@ -28,7 +29,7 @@ public final class WorkbenchModule implements ServiceExtension {
     @Override
     public void register(ModuleContext c) {
         ModelCheckService checks = new DefaultModelCheckService(c.transactions(), c.modelChecker(), c.config());
-        ScenarioService scenarios = new DefaultScenarioService(
+        DefaultScenarioService scenarios = new DefaultScenarioService(
                 c.config(), c.engine().getRepositoryService(), c.models(), SandboxEngineBootstrap::new);
         ServiceRegistry services = c.services();
         services.register(
@@ -49,5 +50,10 @@ public final class WorkbenchModule implements ServiceExtension {
                 ReleaseService.class,
                 new DefaultReleaseService(
                         c.deployer(), checks, scenarios, PublicReasonValidator::validateReleaseReason));
+        if (!c.isSandbox()) {
+            LabGrader grader = new LabGrader(c, scenarios);
+            c.leaderTasks().add(grader);
+            c.stopActions().add(grader::close);
+        }
     }
 }

@@ -2,6 +2,7 @@ package org.chancery.console.security;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -28,7 +29,13 @@ public final class DemoAccounts {
     public record DemoUser(String username, String zh, String en, String organisation, Role role, Set<String> groups) {
 
         public Actor actor() {
-            Set<Role> roles = ROLES_IMPLYING_CLERK.contains(role) ? Set.of(role, Role.CLERK) : Set.of(role);
+            Set<Role> roles = EnumSet.of(role);
+            if (ROLES_IMPLYING_CLERK.contains(role)) {
+                roles.add(Role.CLERK);
+            }
+            if (STAFF_WHO_APPLY.contains(username)) {
+                roles.add(Role.APPLICANT);
+            }
             return new Actor(personId(username), organisation, roles, groups);
         }
     }
@@ -49,6 +56,8 @@ public final class DemoAccounts {
             new DemoUser("hotline2", "韩雪", "Han Xue", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
             new DemoUser("analyst", "林青", "Lin Qing", "office", Role.ANALYST, Set.of()),
             new DemoUser("analyst2", "方圆", "Fang Yuan", "office", Role.ANALYST, Set.of()),
+            new DemoUser("trainee", "陆遥", "Lu Yao", "office", Role.ANALYST, Set.of()),
+            clerk("trainer", "师文", "Shi Wen", "training"),
             new DemoUser("operator", "马骏", "Ma Jun", "office", Role.PROCESS_OPERATOR, Set.of()),
             new DemoUser("city", "宋岩", "Song Yan", "city", Role.CITY_OPERATOR, Set.of("city")),
             new DemoUser("city2", "叶澜", "Ye Lan", "city", Role.CITY_OPERATOR, Set.of("city")),
@@ -86,6 +95,8 @@ public final class DemoAccounts {
             new DemoUser("admin2", "唐悦", "Tang Yue", "office", Role.ADMINISTRATOR, Set.of()));
 
     private static final Set<Role> ROLES_IMPLYING_CLERK = Set.of(Role.SUPERVISOR, Role.CITY_OPERATOR);
+
+    private static final Set<String> STAFF_WHO_APPLY = Set.of("trainee");
 
     private DemoAccounts() {}
 

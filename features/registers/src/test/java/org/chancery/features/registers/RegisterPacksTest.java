@@ -47,7 +47,7 @@ class RegisterPacksTest {
     private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(CLOCK, BUNDLES, CHECKS, List.of());
 
     @ParameterizedTest
-    @ValueSource(strings = {"chain-governance", "land-register", "policy-publication"})
+    @ValueSource(strings = {"chain-governance", "land-register", "policy-publication", "staff-training"})
     void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name) {
         ModelFiles pack = ShippedPacks.files(name);
         assertThat(WORKBENCH.check(pack).errors()).isEmpty();

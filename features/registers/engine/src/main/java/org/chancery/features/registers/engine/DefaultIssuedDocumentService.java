@@ -266,12 +266,10 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         if (stored.type().fields().stream().anyMatch(field -> differs(field, issued, current))) {
             return Validity.SUPERSEDED;
         }
-        if (Boolean.TRUE.equals(current.values().get(stored.type().suspendedIf()))) {
+        if (current.suspends(stored.type())) {
             return Validity.SUSPENDED;
         }
-        return issued.values().get(stored.type().validUntil()) instanceof LocalDate last && today.isAfter(last)
-                ? Validity.EXPIRED
-                : Validity.VALID;
+        return issued.hasExpired(stored.type(), today) ? Validity.EXPIRED : Validity.VALID;
     }
 
     /** Writing a personal value again changes its commitment, so only then are the values compared. */

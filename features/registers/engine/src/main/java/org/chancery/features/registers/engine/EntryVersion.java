@@ -13,6 +13,7 @@ import org.chancery.engine.gate.PersonalValue;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.value.CanonicalJson;
 import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 import org.chancery.features.registers.RegisterService.Change;
 import org.chancery.ledger.Sha256;
 
@@ -61,6 +62,14 @@ record EntryVersion(
 
     boolean closed() {
         return change == Change.CLOSE;
+    }
+
+    boolean suspends(DocumentType document) {
+        return Boolean.TRUE.equals(values.get(document.suspendedIf()));
+    }
+
+    boolean hasExpired(DocumentType document, LocalDate day) {
+        return values.get(document.validUntil()) instanceof LocalDate last && day.isAfter(last);
     }
 
     /** Returns a field's value; empty if it has none, or if its subject was erased. Only within an engine command. */

@@ -16,6 +16,7 @@ import org.chancery.engine.module.ServiceExtension;
 import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseExtension;
 import org.chancery.engine.persistence.CaseTable;
+import org.chancery.engine.release.CertificateExtension;
 import org.chancery.engine.scenario.ScenarioExtension;
 import org.chancery.engine.scenario.ScenarioExtension.Sentence;
 import org.chancery.engine.template.TaskTemplate;
@@ -39,7 +40,11 @@ public final class RegistersModule
                 TemplateExtension,
                 CaseExtension,
                 ScenarioExtension,
-                LookupExtension {
+                LookupExtension,
+                CertificateExtension {
+
+    /** The document whose {@code validUntil} and {@code suspendedIf} apply to a certificate. */
+    private static final String CERTIFICATE = "certificate";
 
     @Override
     public String id() {
@@ -121,6 +126,19 @@ public final class RegistersModule
         return new EntryRepository(main, register)
                 .find(key, today, Optional.empty())
                 .filter(entry -> !entry.closed())
+                .isPresent();
+    }
+
+    /** A loaded version does not count, because two clerks of the custodian could load one for either of them. */
+    @Override
+    public boolean isCertified(Connection main, String register, String personId, LocalDate day) {
+        return new RegisterReader(main)
+                .findDeclaration(register)
+                .flatMap(declaration -> declaration.document(CERTIFICATE))
+                .flatMap(type -> new EntryRepository(main, register)
+                        .find(personId, day, Optional.empty())
+                        .filter(entry -> !entry.closed() && entry.change() != RegisterService.Change.LOAD)
+                        .filter(entry -> !entry.suspends(type) && !entry.hasExpired(type, day)))
                 .isPresent();
     }
 
