@@ -78,7 +78,10 @@ class ReadNodeTaskTest {
 
     private static String submit(Engine engine, String service, String district) {
         return RelocationServiceFixture.submit(
-                engine, FOUNDER, service, RelocationServiceFixture.form(UUID.randomUUID().toString(), district, ""));
+                engine,
+                FOUNDER,
+                service,
+                RelocationServiceFixture.form(UUID.randomUUID().toString(), district, ""));
     }
 
     private static Map<String, Object> read(EngineNode shard, String number) {
@@ -141,8 +144,8 @@ class ReadNodeTaskTest {
             engine.shards().add(ADMIN, "east", Set.of("31"));
             submit(engine, "routed", "3102");
 
-            Map<String, Object> facts = read(
-                    (EngineNode) engine.shards().engine(ShardRegistry.MAIN), submit(engine, "pinned", "6502"));
+            Map<String, Object> facts =
+                    read((EngineNode) engine.shards().engine(ShardRegistry.MAIN), submit(engine, "pinned", "6502"));
 
             assertThat(texts(facts, "openCases", "shardOpenCases", "busiestJurisdiction", "jurisdictionCases"))
                     .containsExactly("8", "1", "6501", "2");

@@ -39,8 +39,8 @@ public final class LabGrader implements Runnable, AutoCloseable {
         if (closed || worker.filter(Thread::isAlive).isPresent()) {
             return;
         }
-        List<WaitingStep> steps = context.transactions()
-                .run(connection -> WaitingStep.findAll(connection, GradeLabTask.TEMPLATE.name()));
+        List<WaitingStep> steps =
+                context.transactions().run(connection -> WaitingStep.findAll(connection, GradeLabTask.TEMPLATE.name()));
         if (steps.stream().anyMatch(step -> !step.blocked())) {
             worker = Optional.of(DaemonThreads.named("lab-grader").start(() -> gradeAll(steps)));
         }
@@ -83,8 +83,8 @@ public final class LabGrader implements Runnable, AutoCloseable {
                 .orElse(List.of());
         changeIfCurrent(
                 submission,
-                current ->
-                        current.complete(solved, revision.map(DraftRevision::text).orElse("")));
+                current -> current.complete(
+                        solved, revision.map(DraftRevision::text).orElse("")));
     }
 
     private <T> T readMain(Function<Connection, T> query) {

@@ -55,7 +55,8 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
     }
 
     private static boolean recordOnce(Connection connection, String name, BusinessTransition added) {
-        boolean inserted = new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
+        boolean inserted =
+                new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
         if (inserted) {
             CaseEventRecorder.annotate(connection, added);
         }

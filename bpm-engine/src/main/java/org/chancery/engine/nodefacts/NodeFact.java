@@ -19,10 +19,17 @@ enum NodeFact {
     SHARD_OPEN_CASES("shardOpenCases", StaticType.NUMBER, NodeFactReader::shardOpenCases),
     DUE_JOBS("dueJobs", StaticType.NUMBER, node -> node.mainWorkload().dueJobs()),
     COMMITS("commits", StaticType.NUMBER, node -> node.commits().count()),
-    REJECTED_COMMITS("rejectedCommits", StaticType.NUMBER, node -> node.commits().rejected()),
+    REJECTED_COMMITS(
+            "rejectedCommits", StaticType.NUMBER, node -> node.commits().rejected()),
     COMMIT_P99("commitP99", StaticType.NUMBER, node -> node.commits().p99Millis()),
-    BUSIEST_JURISDICTION("busiestJurisdiction", StaticType.STRING, node -> node.busiestJurisdiction().getKey()),
-    JURISDICTION_CASES("jurisdictionCases", StaticType.NUMBER, node -> node.busiestJurisdiction().getValue()),
+    BUSIEST_JURISDICTION(
+            "busiestJurisdiction",
+            StaticType.STRING,
+            node -> node.busiestJurisdiction().getKey()),
+    JURISDICTION_CASES(
+            "jurisdictionCases",
+            StaticType.NUMBER,
+            node -> node.busiestJurisdiction().getValue()),
     SHARDED_JURISDICTIONS("shardedJurisdictions", StaticType.LIST, NodeFactReader::shardedJurisdictions);
 
     final String key;

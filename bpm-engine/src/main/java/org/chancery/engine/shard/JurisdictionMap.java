@@ -36,7 +36,8 @@ public record JurisdictionMap(SortedMap<String, List<String>> byShard) {
 
     /** Returns whether a new shard could take this code. */
     public boolean isAssignable(String code) {
-        return code.matches(ShardRegistry.JURISDICTION_PATTERN) && findOverlap(code).isEmpty();
+        return code.matches(ShardRegistry.JURISDICTION_PATTERN)
+                && findOverlap(code).isEmpty();
     }
 
     private Optional<String> findOverlap(String code) {

@@ -223,7 +223,8 @@ public final class BenchLauncher {
     }
 
     @Command
-    int voting(@Parameters(defaultValue = "3135") int voters, @Parameters(defaultValue = "1") long seed) throws Exception {
+    int voting(@Parameters(defaultValue = "3135") int voters, @Parameters(defaultValue = "1") long seed)
+            throws Exception {
         return reportTargets(VotingBench.run(keptDirectory("voting"), voters, seed));
     }
 

@@ -93,12 +93,18 @@ public final class VotingBench {
 
     private Voter prepare(ElectionParameters election, int node, int voter, Random random)
             throws IOException, InterruptedException {
-        VoterCredential credential = new VoterCredential(election.uuid(), cluster.sendWithRetry(node, "credential " + voter));
-        List<Integer> choices = random.ints(voter % VOTERS_PER_SECOND_BALLOT == 0 ? 2 : 1, 0, CHOICES).boxed().toList();
+        VoterCredential credential =
+                new VoterCredential(election.uuid(), cluster.sendWithRetry(node, "credential " + voter));
+        List<Integer> choices = random.ints(voter % VOTERS_PER_SECOND_BALLOT == 0 ? 2 : 1, 0, CHOICES)
+                .boxed()
+                .toList();
         return new Voter(
                 choices.stream()
-                        .map(choice -> IntStream.range(0, CHOICES).mapToObj(i -> i == choice ? 1 : 0).toList())
-                        .map(values -> Ballot.create(election, credential, List.of(values)).text())
+                        .map(choice -> IntStream.range(0, CHOICES)
+                                .mapToObj(i -> i == choice ? 1 : 0)
+                                .toList())
+                        .map(values -> Ballot.create(election, credential, List.of(values))
+                                .text())
                         .toList(),
                 choices.getLast());
     }
@@ -122,11 +128,13 @@ public final class VotingBench {
     private List<String> verify(Path file, List<Voter> voters, List<Integer> onPaper) throws IOException {
         Path policy = directory.resolve("log.policy");
         try (Stream<Path> files = Files.walk(cluster.dataDirectory(0), 2)) {
-            Path keys = files.filter(path -> path.endsWith("log.vkey")).findFirst().orElseThrow();
+            Path keys =
+                    files.filter(path -> path.endsWith("log.vkey")).findFirst().orElseThrow();
             Files.writeString(policy, new LogKeyFile(keys, any -> Optional.empty()).policy());
         }
         long start = System.nanoTime();
-        int exitCode = new VerifyElectionCommand().createCommand().execute(file.toString(), "--policy", policy.toString());
+        int exitCode =
+                new VerifyElectionCommand().createCommand().execute(file.toString(), "--policy", policy.toString());
         System.out.printf("verified %.0f MB offline in %.0f s%n", Files.size(file) / 1e6, Timing.secondsSince(start));
 
         BulletinBoard board = BoardFile.open(file).replay();
@@ -135,14 +143,22 @@ public final class VotingBench {
         for (int voter = 0; voter < voters.size(); voter++) {
             boolean counts = !onPaper.contains(voter);
             expected[voters.get(voter).choice()] += counts ? 1 : 0;
-            tracked &= board.findBallot(MessageCodec.fingerprint(voters.get(voter).ballots().getLast()))
-                    .filter(ballot -> ballot.status() == (counts ? BulletinBoard.Status.COUNTS : BulletinBoard.Status.OVERRIDDEN))
+            tracked &= board.findBallot(
+                            MessageCodec.fingerprint(voters.get(voter).ballots().getLast()))
+                    .filter(ballot ->
+                            ballot.status() == (counts ? BulletinBoard.Status.COUNTS : BulletinBoard.Status.OVERRIDDEN))
                     .isPresent();
         }
         return Stream.of(
                         exitCode == 0 ? "" : "the election verifies",
-                        tracked && board.turnout().ballots() == acknowledged.get() ? "" : "each ballot is on the board once",
-                        board.result().orElseThrow().counts().getFirst().equals(IntStream.of(expected).boxed().toList())
+                        tracked && board.turnout().ballots() == acknowledged.get()
+                                ? ""
+                                : "each ballot is on the board once",
+                        board.result()
+                                        .orElseThrow()
+                                        .counts()
+                                        .getFirst()
+                                        .equals(IntStream.of(expected).boxed().toList())
                                 ? ""
                                 : "the result is what the voters chose")
                 .filter(target -> !target.isEmpty())

@@ -82,16 +82,22 @@ public final class VotingNode {
             case "enrol" -> enrol(Integer.parseInt(request[1]));
             case "begin" -> begin();
             case "parameters" -> {
-                return elections().findBoard(election().id()).map(ElectionService.Board::parameters).orElse("");
+                return elections()
+                        .findBoard(election().id())
+                        .map(ElectionService.Board::parameters)
+                        .orElse("");
             }
             case "credential" -> {
-                return elections().enterBooth(voter(request[1]), election().id()).credential();
+                return elections()
+                        .enterBooth(voter(request[1]), election().id())
+                        .credential();
             }
             case "cast" -> {
                 return elections().cast(voter(request[1]), election().id(), request[2]);
             }
             case "advance" -> clock.offset = Duration.ofDays(1);
-            case "tally" -> tally(Stream.of(request).skip(1).map(Integer::valueOf).toList());
+            case "tally" ->
+                tally(Stream.of(request).skip(1).map(Integer::valueOf).toList());
             case "board" -> export(elections().exportBoard(election().id()), request[1]);
             case "archive" -> export(elections().exportArchive(election().id()), request[1]);
             default -> {
@@ -102,7 +108,8 @@ public final class VotingNode {
     }
 
     private void enrol(int voters) throws IOException, InterruptedException {
-        Timing.await("the service", TIMEOUT, 100, () -> !engine.models().services().isEmpty());
+        Timing.await(
+                "the service", TIMEOUT, 100, () -> !engine.models().services().isEmpty());
         byte[] roll = IntStream.range(0, voters)
                 .mapToObj(voter -> identifier(voter) + ",选民示例")
                 .collect(Collectors.joining("\n", "citizenId,voterName\n", ""))
@@ -116,7 +123,8 @@ public final class VotingNode {
         for (int first = 0; first < voters; first += ACCOUNTS_PER_COMMAND) {
             engine.service(AccountService.class)
                     .provision(IntStream.range(first, Math.min(voters, first + ACCOUNTS_PER_COMMAND))
-                            .mapToObj(voter -> ElectionSimulator.verifiedAccount(voter(Integer.toString(voter)), identifier(voter)))
+                            .mapToObj(voter -> ElectionSimulator.verifiedAccount(
+                                    voter(Integer.toString(voter)), identifier(voter)))
                             .toList());
         }
         Timing.await("the roll", TIMEOUT, 100, () -> loads.get(CLERK, load).state() == RegisterLoadService.State.DONE);
@@ -127,7 +135,15 @@ public final class VotingNode {
                 .start(
                         ScenarioActors.APPLICANT,
                         "e-voting",
-                        Map.of("contactName", "马示例", "voteName", "Park", "question", "Build it?", "votingPeriod", "P1D"),
+                        Map.of(
+                                "contactName",
+                                "马示例",
+                                "voteName",
+                                "Park",
+                                "question",
+                                "Build it?",
+                                "votingPeriod",
+                                "P1D"),
                         "bench");
         complete(CLERK, Map.of("examination", "accept"));
         simulator().generateKey();
@@ -135,8 +151,17 @@ public final class VotingNode {
 
     /** @param paperVoters they all vote yes on paper */
     private void tally(List<Integer> paperVoters) throws IOException, InterruptedException {
-        Timing.await("the close", TIMEOUT, 100, () -> !engine.tasks().inbox(CLERK, "").isEmpty());
-        elections().recordPaperVoters(CLERK, election().id(), paperVoters.stream().map(VotingNode::identifier).toList(), true);
+        Timing.await(
+                "the close",
+                TIMEOUT,
+                100,
+                () -> !engine.tasks().inbox(CLERK, "").isEmpty());
+        elections()
+                .recordPaperVoters(
+                        CLERK,
+                        election().id(),
+                        paperVoters.stream().map(VotingNode::identifier).toList(),
+                        true);
         complete(CLERK, Map.of("paperYes", paperVoters.size(), "paperNo", 0, "paperBlank", 0));
         complete(ScenarioActors.named("audit"), Map.of("countCheck", "right"));
         Timing.await("the tally", TIMEOUT, 100, () -> election().phase() == ElectionService.Phase.DECRYPTING);
@@ -151,7 +176,8 @@ public final class VotingNode {
     }
 
     private void complete(Actor clerk, Map<String, Object> form) {
-        engine.tasks().complete(clerk, engine.tasks().inbox(clerk, "").getFirst().id(), form);
+        engine.tasks()
+                .complete(clerk, engine.tasks().inbox(clerk, "").getFirst().id(), form);
     }
 
     private ElectionService elections() {

@@ -28,7 +28,8 @@ class ApproverCertificateClusterIT extends ThreeNodeFixture {
     @Override
     protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
-        EngineConfig config = StaffTrainingFixture.config("engine-" + node, directory(node).resolve("engine"), clock);
+        EngineConfig config =
+                StaffTrainingFixture.config("engine-" + node, directory(node).resolve("engine"), clock);
         nodes.put(node, new Node(ledgerNode, EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
     }
 

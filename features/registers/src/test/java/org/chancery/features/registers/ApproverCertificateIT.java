@@ -144,7 +144,8 @@ class ApproverCertificateIT {
 
     @Test
     void commandLineAndPackApiOnlyPropose(@TempDir Path pack) throws IOException, InterruptedException {
-        for (var file : StarterServiceTemplate.files("dog", "Dogs", "amr").resources().entrySet()) {
+        for (var file :
+                StarterServiceTemplate.files("dog", "Dogs", "amr").resources().entrySet()) {
             Files.write(pack.resolve(file.getKey()), file.getValue());
         }
         List<String> command = TestJvm.command(ChanceryCommand.class);
@@ -158,7 +159,8 @@ class ApproverCertificateIT {
 
         assertThat(process.waitFor()).as(output).isZero();
         Page administrator = console.openAs("admin");
-        administrator.navigate(output.substring(output.lastIndexOf("workbench/")).strip());
+        administrator.navigate(
+                output.substring(output.lastIndexOf("workbench/")).strip());
         assertThat(administrator.locator("#release-bar")).containsText("有效证书");
         assertThat(training.releases().periods("dog")).isEmpty();
     }

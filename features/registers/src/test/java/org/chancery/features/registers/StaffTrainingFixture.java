@@ -202,7 +202,8 @@ record StaffTrainingFixture(Engine engine) {
                                 Optional.empty(),
                                 Map.of()),
                         WorkbenchServices.of(engine)
-                                .collectEvidence(author, drafts().get(author, draft).latestRevision()));
+                                .collectEvidence(
+                                        author, drafts().get(author, draft).latestRevision()));
         return releases().listByDraft(author, draft).getFirst();
     }
 

@@ -205,7 +205,12 @@ public interface ElectionService {
      * @param tally the encrypted tally's JSON, once it has been computed
      * @param entries those that are not ballots, by index in the side ledger
      */
-    record Board(String parameters, Turnout turnout, Optional<String> tally, Optional<Outcome> outcome, Map<Long, BoardEntry.Type> entries) {}
+    record Board(
+            String parameters,
+            Turnout turnout,
+            Optional<String> tally,
+            Optional<Outcome> outcome,
+            Map<Long, BoardEntry.Type> entries) {}
 
     /**
      * The counts of blank votes and then of each option.

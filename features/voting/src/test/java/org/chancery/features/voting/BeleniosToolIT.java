@@ -78,10 +78,13 @@ class BeleniosToolIT {
     }
 
     @Test
-    void toolVerifiesAnElectionThatWeRanAndComputesTheSameResult(@TempDir Path data) throws IOException, InterruptedException {
+    void toolVerifiesAnElectionThatWeRanAndComputesTheSameResult(@TempDir Path data)
+            throws IOException, InterruptedException {
         AdvancingClock clock = new AdvancingClock();
         try (Engine engine = EngineNode.start(
-                CommunityVote.config("engine-1", data, clock), CommunityVote.newLedger(), new InMemorySubjectKeyStore())) {
+                CommunityVote.config("engine-1", data, clock),
+                CommunityVote.newLedger(),
+                new InMemorySubjectKeyStore())) {
             CommunityVote.loadRoll(engine);
             CommunityVote vote = CommunityVote.begin(engine).open();
             List<Integer> options = List.of(2, 1, 0, 2, 1); // the first voter votes again
@@ -104,7 +107,8 @@ class BeleniosToolIT {
     }
 
     private Verdict run(String script) throws IOException, InterruptedException {
-        ProcessBuilder bash = new ProcessBuilder("bash", "-eo", "pipefail", "-c", "tool() { \"$TOOL\" \"$@\"; }\n" + script)
+        ProcessBuilder bash = new ProcessBuilder(
+                        "bash", "-eo", "pipefail", "-c", "tool() { \"$TOOL\" \"$@\"; }\n" + script)
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         bash.environment().put("TOOL", Tool.BELENIOS.path().toString());

@@ -46,7 +46,8 @@ record CommunityVote(Engine engine, String number, String id) {
 
     /** Configures a node on which two of three trustees decrypt, which is faster than the pack's five of nine. */
     static EngineConfig config(String node, Path directory, Clock clock) {
-        LegalClock legal = new LegalClock(TestCalendar.coveringToday(), LegalClock.SHANGHAI, LegalClock.DEFAULT_CLOSING_TIME);
+        LegalClock legal =
+                new LegalClock(TestCalendar.coveringToday(), LegalClock.SHANGHAI, LegalClock.DEFAULT_CLOSING_TIME);
         ModelFiles pack = ShippedPacks.files("e-voting");
         String model = pack.texts()
                 .get("e-voting.bpmn")
@@ -71,8 +72,9 @@ record CommunityVote(Engine engine, String number, String id) {
 
     static void load(Engine engine, Map<String, String> cells) {
         RegisterSentences.load(engine, "voters", cells);
-        await().atMost(PATIENCE).until(() -> engine.service(RegisterLoadService.class).list(CLERK, "voters").stream()
-                .allMatch(load -> load.state() == RegisterLoadService.State.DONE));
+        await().atMost(PATIENCE)
+                .until(() -> engine.service(RegisterLoadService.class).list(CLERK, "voters").stream()
+                        .allMatch(load -> load.state() == RegisterLoadService.State.DONE));
     }
 
     static void loadRoll(Engine engine) {
@@ -91,7 +93,13 @@ record CommunityVote(Engine engine, String number, String id) {
                                 "votingPeriod", "PT10M"),
                         UUID.randomUUID().toString());
         complete(engine, CLERK, number, Map.of("examination", "accept"));
-        return new CommunityVote(engine, number, engine.service(ElectionService.class).findByCase(number).orElseThrow().id());
+        return new CommunityVote(
+                engine,
+                number,
+                engine.service(ElectionService.class)
+                        .findByCase(number)
+                        .orElseThrow()
+                        .id());
     }
 
     CommunityVote open() {

@@ -77,6 +77,8 @@ class ElectionBrowserIT {
 
             generateKey();
             phone.reload();
+            phone.locator("tbody a").waitFor();
+            screens.check(phone, "elections", "zh-CN");
             activate(phone, phone.locator("tbody a"));
             assertThat(phone.locator(".notice-note")).containsText("实名认证");
             String counted = castBallots(engine, phone);
@@ -85,7 +87,10 @@ class ElectionBrowserIT {
             Path board = checkPublicPage(counted);
 
             checkOffline(board, counted);
-            assertThat(sent.toString()).contains("individual_proofs").doesNotContain(codes).doesNotContain("choice=", "\"checked\"");
+            assertThat(sent.toString())
+                    .contains("individual_proofs")
+                    .doesNotContain(codes)
+                    .doesNotContain("choice=", "\"checked\"");
             assertThat(screens.findings()).isEmpty();
             assertThat(console.browserErrors).isEmpty();
         }
@@ -95,7 +100,9 @@ class ElectionBrowserIT {
         for (String user : TRUSTEES) {
             Page page = open(user, trustees.size() % 2 == 0 ? "zh-CN" : "en", 1280, "elections/" + vote.id());
             trustees.add(page);
-            assertThat(page.locator("[data-round=CERTIFICATE] .election-code")).not().isEmpty();
+            assertThat(page.locator("[data-round=CERTIFICATE] .election-code"))
+                    .not()
+                    .isEmpty();
             codes.add(page.locator(".election-code").textContent());
             if (user.equals("judge")) {
                 enterCode(page, "CERTIFICATE", codes.getFirst());
@@ -106,9 +113,12 @@ class ElectionBrowserIT {
         enterCode(trustees.get(1), "POLYNOMIAL", codes.getFirst());
         assertThat(trustees.get(1).locator("chancery-trustee [role=alert]")).containsText("not your seat’s code");
         for (String round : List.of("POLYNOMIAL", "PUBLIC_KEY")) {
-            String fingerprint = trustees.getFirst().locator("[data-round=" + round + "] .election-code:not(:empty)").textContent();
+            String fingerprint = trustees.getFirst()
+                    .locator("[data-round=" + round + "] .election-code:not(:empty)")
+                    .textContent();
             for (int seat = 0; seat < TRUSTEES.size(); seat++) {
-                assertThat(trustees.get(seat).locator("[data-round=" + round + "] .election-code")).hasText(fingerprint);
+                assertThat(trustees.get(seat).locator("[data-round=" + round + "] .election-code"))
+                        .hasText(fingerprint);
                 if (seat == 1 && round.equals("PUBLIC_KEY")) {
                     assertBrowserRefuses(round, "The data from trustee 3 is not valid", """
                             async panel => {
@@ -210,7 +220,8 @@ class ElectionBrowserIT {
     /** Makes the second trustee's page behave as if the server had sent false data. */
     private void assertBrowserRefuses(String round, String message, String tampering) {
         Page page = trustees.get(1);
-        page.locator("[data-round=" + round + "]:has(.election-code:not(:empty))").evaluate(tampering);
+        page.locator("[data-round=" + round + "]:has(.election-code:not(:empty))")
+                .evaluate(tampering);
         enterCode(page, round, codes.get(1));
         assertThat(page.locator("chancery-trustee [role=alert]")).containsText(message);
         page.reload();
@@ -218,7 +229,9 @@ class ElectionBrowserIT {
 
     private void decrypt() {
         assertBrowserRefuses( // 2 is not in the group
-                "DECRYPTION", "does not match the key ceremony", "panel => panel.input.tally = panel.input.tally.replace(/\\d+/, '2')");
+                "DECRYPTION",
+                "does not match the key ceremony",
+                "panel => panel.input.tally = panel.input.tally.replace(/\\d+/, '2')");
         for (int seat : new int[] {0, 1, 4, 7, 8}) {
             assertThat(vote.board().outcome()).isEmpty();
             doRound(seat, "DECRYPTION");
@@ -240,13 +253,20 @@ class ElectionBrowserIT {
             assertThat(page.locator("tbody").first().locator("strong")).hasText(new String[] {"0", "1", "1"});
             screens.check(page, "board", language);
         }
-        assertThat(page.request().get(page.locator("tbody a").last().getAttribute("href")).text()).contains("overall_proof");
-        Files.write(directory.resolve("log.policy"), page.request().get("log.policy").body());
+        assertThat(page.request()
+                        .get(page.locator("tbody a").last().getAttribute("href"))
+                        .text())
+                .contains("overall_proof");
+        Files.write(
+                directory.resolve("log.policy"),
+                page.request().get("log.policy").body());
         CLOCK.advance(Duration.ofMinutes(1)); // until the next anchor
         Page visitor = page;
         APIResponse download = await().atMost(PATIENCE)
                 .pollInSameThread()
-                .until(() -> visitor.request().get("transparency/elections/" + vote.id() + "/files/board"), APIResponse::ok);
+                .until(
+                        () -> visitor.request().get("transparency/elections/" + vote.id() + "/files/board"),
+                        APIResponse::ok);
         return Files.write(directory.resolve("election.board"), download.body());
     }
 
@@ -255,13 +275,19 @@ class ElectionBrowserIT {
         Verdict verdict = CommunityVote.verify(board, "--policy", policy, "--tracking-code", counted);
         assertThat(verdict.output())
                 .startsWith("VALID: ")
-                .contains("is counted", "5 of 9", "No: 1 (1 online, 0 on paper)", "Blank vote: 1 (0 online, 1 on paper)");
+                .contains(
+                        "is counted", "5 of 9", "No: 1 (1 online, 0 on paper)", "Blank vote: 1 (0 online, 1 on paper)");
         assertThat(verdict.exitCode()).isZero();
-        assertThat(CommunityVote.verify(board, "--policy", policy, "--tracking-code", "other").exitCode()).isOne();
+        assertThat(CommunityVote.verify(board, "--policy", policy, "--tracking-code", "other")
+                        .exitCode())
+                .isOne();
 
         // The first ballot was replaced, so only the ledger can show that it is missing.
         List<String> lines = Files.readAllLines(board);
-        int first = lines.indexOf(lines.stream().filter(line -> line.contains(" BALLOT ")).findFirst().orElseThrow());
+        int first = lines.indexOf(lines.stream()
+                .filter(line -> line.contains(" BALLOT "))
+                .findFirst()
+                .orElseThrow());
         for (Consumer<List<String>> forgery : List.<Consumer<List<String>>>of(
                 copy -> copy.remove(first),
                 copy -> copy.add(first, copy.get(first)),
@@ -272,7 +298,8 @@ class ElectionBrowserIT {
             if (!copy.get(1).equals(lines.get(1))) { // the receipt now has the false result too
                 copy.set(copy.size() - 1, copy.getLast().replace("[[0,0,1]]", "[[0,1,0]]"));
             }
-            Verdict forged = CommunityVote.verify(Files.write(directory.resolve("forged.board"), copy), "--policy", policy);
+            Verdict forged =
+                    CommunityVote.verify(Files.write(directory.resolve("forged.board"), copy), "--policy", policy);
             assertThat(forged.output()).startsWith("NOT VALID: The entries are not proven");
             assertThat(forged.exitCode()).isOne();
         }

@@ -31,7 +31,8 @@ class ElectionFailoverIT extends ThreeNodeFixture {
                 new Node(
                         ledger,
                         EngineNode.start(
-                                CommunityVote.config("engine-" + node, directory(node).resolve("engine"), clock),
+                                CommunityVote.config(
+                                        "engine-" + node, directory(node).resolve("engine"), clock),
                                 ledger.ledger(),
                                 ledger.subjectKeys())));
     }
@@ -41,7 +42,8 @@ class ElectionFailoverIT extends ThreeNodeFixture {
         CommunityVote.loadRoll(standbys().getFirst());
         CommunityVote vote = CommunityVote.begin(standbys().getFirst()).open();
         Actor voter = vote.voter(0);
-        String before = Awaitility.await().atMost(PATIENCE)
+        String before = Awaitility.await()
+                .atMost(PATIENCE)
                 .ignoreExceptionsInstanceOf(EngineException.NotCurrent.class) // the standby's side ledger may lag
                 .until(() -> vote.simulator().createBallot(voter, 2).text(), text -> true);
         String during = vote.simulator().createBallot(vote.voter(1), 1).text();
@@ -68,7 +70,8 @@ class ElectionFailoverIT extends ThreeNodeFixture {
 
     /** Repeats the same ballot, as long as the engine says that it may be repeated. */
     private static String cast(CommunityVote vote, Actor voter, String ballot) {
-        return Awaitility.await().atMost(PATIENCE)
+        return Awaitility.await()
+                .atMost(PATIENCE)
                 .ignoreExceptionsMatching(error -> error instanceof EngineException.NotCurrent
                         || error instanceof EngineException.NoQuorum
                         || error instanceof EngineException.UnknownOutcome)

@@ -69,7 +69,9 @@ class ElectionTest {
     static void stop() {
         try (EngineNode closing = engine) {
             LicenceNodeFixture.assertMatchesLedger(closing);
-            assertThat(EngineNode.checkConformance(LEDGER, Locale.ENGLISH, CLOCK).findings()).isEmpty();
+            assertThat(EngineNode.checkConformance(LEDGER, Locale.ENGLISH, CLOCK)
+                            .findings())
+                    .isEmpty();
             assertThat(LedgerPlaintextFixture.read(LEDGER)).doesNotContain(ROLL);
         }
     }
@@ -90,11 +92,18 @@ class ElectionTest {
         assertRefused("election.not-on-roll", () -> elections.cast(simulator.voter(STRANGER), vote.id(), valid));
         assertRefused("election.not-on-roll", () -> elections.cast(simulator.voter(MOVED_AWAY), vote.id(), valid));
         Map.of(
-                        neighbours.text(), "election.other-credential",
-                        Ballot.sign(parameters, credential, neighbours.answers()).text(), "protocol.ballot-proof",
-                        Ballot.create(parameters, credential, List.of(List.of(0, 1, 1))).text(), "protocol.ballot-proof",
-                        valid.substring(1), "protocol.malformed",
-                        " ".repeat(ElectionService.MAX_MESSAGE_LENGTH) + valid, "protocol.malformed")
+                        neighbours.text(),
+                        "election.other-credential",
+                        Ballot.sign(parameters, credential, neighbours.answers())
+                                .text(),
+                        "protocol.ballot-proof",
+                        Ballot.create(parameters, credential, List.of(List.of(0, 1, 1)))
+                                .text(),
+                        "protocol.ballot-proof",
+                        valid.substring(1),
+                        "protocol.malformed",
+                        " ".repeat(ElectionService.MAX_MESSAGE_LENGTH) + valid,
+                        "protocol.malformed")
                 .forEach((ballot, code) -> assertRefused(code, () -> elections.cast(voter, vote.id(), ballot)));
         CLOCK.advance(PERIOD);
         assertRefused("election.not-open", () -> elections.cast(voter, vote.id(), valid));
@@ -124,8 +133,12 @@ class ElectionTest {
         vote.simulator().vote(vote.voter(1), 1);
         String credential = elections.enterBooth(vote.voter(1), vote.id()).credential();
         List<String> both = ROLL.subList(0, 2);
-        assertRefused("election.polling-only", () -> elections.recordPaperVoters(ScenarioActors.named("audit"), vote.id(), both, true));
-        assertRefused("election.paper-unknown", () -> elections.recordPaperVoters(CLERK, vote.id(), List.of(ROLL.get(2), STRANGER, ""), true));
+        assertRefused(
+                "election.polling-only",
+                () -> elections.recordPaperVoters(ScenarioActors.named("audit"), vote.id(), both, true));
+        assertRefused(
+                "election.paper-unknown",
+                () -> elections.recordPaperVoters(CLERK, vote.id(), List.of(ROLL.get(2), STRANGER, ""), true));
         assertRefused("election.not-tallied", () -> elections.exportArchive(vote.id()));
 
         elections.recordPaperVoters(CLERK, vote.id(), both, true);
@@ -150,8 +163,11 @@ class ElectionTest {
         String second = MessageCodec.write(simulator.createMessage(2, Round.CERTIFICATE));
         Actor inBoth = new Actor("p-both", "civil", Set.of(Actor.Role.CLERK), Set.of("civil", "court"));
 
-        assertRefused("election.trustees-only", () -> elections.submit(simulator.member(2), vote.id(), 1, Round.CERTIFICATE, first));
-        assertRefused("election.trustees-only", () -> elections.listTrusteeMessages(ScenarioActors.named("tax"), vote.id()));
+        assertRefused(
+                "election.trustees-only",
+                () -> elections.submit(simulator.member(2), vote.id(), 1, Round.CERTIFICATE, first));
+        assertRefused(
+                "election.trustees-only", () -> elections.listTrusteeMessages(ScenarioActors.named("tax"), vote.id()));
         assertRefused("protocol.key-ceremony", () -> elections.submit(inBoth, vote.id(), 1, Round.CERTIFICATE, second));
         elections.submit(inBoth, vote.id(), 1, Round.CERTIFICATE, first);
         assertRefused("election.other-round", () -> elections.submit(CLERK, vote.id(), 1, Round.CERTIFICATE, first));
@@ -197,7 +213,10 @@ class ElectionTest {
     private static void assertRefused(String code, ThrowingCallable action) {
         EngineException error = catchThrowableOfType(EngineException.class, action);
         assertThat(error).as(code).isNotNull();
-        assertThat(error instanceof EngineException.InvalidInput invalid ? invalid.problems().getFirst().code() : error.code())
+        assertThat(
+                        error instanceof EngineException.InvalidInput invalid
+                                ? invalid.problems().getFirst().code()
+                                : error.code())
                 .isEqualTo(code);
     }
 }

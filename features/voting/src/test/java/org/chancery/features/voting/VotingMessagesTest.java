@@ -42,6 +42,7 @@ class VotingMessagesTest {
 
         Set<String> english = ResourceBundle.getBundle(BUNDLE, Locale.ENGLISH).keySet();
         assertThat(keys).contains("booth.cast").isSubsetOf(english);
-        assertThat(ResourceBundle.getBundle(BUNDLE, Locale.SIMPLIFIED_CHINESE).keySet()).isEqualTo(english);
+        assertThat(ResourceBundle.getBundle(BUNDLE, Locale.SIMPLIFIED_CHINESE).keySet())
+                .isEqualTo(english);
     }
 }

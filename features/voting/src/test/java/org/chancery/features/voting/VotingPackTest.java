@@ -38,7 +38,8 @@ class VotingPackTest {
 
         assertThat(report.results())
                 .isNotEmpty()
-                .allSatisfy(result -> assertThat(result.failure()).as(result.file()).isEmpty());
+                .allSatisfy(
+                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
         assertThat(report.reached().parts()).containsAll(report.reachable().parts());
     }
 
@@ -51,7 +52,8 @@ class VotingPackTest {
             ${collectBallots}             | ${readDate}                         | election.step-order
             """)
     void deploymentRefusesAnElectionThatCouldNotRun(String right, String wrong, String code) {
-        ModelFiles faulty = PACK.with(Map.of("e-voting.bpmn", PACK.texts().get("e-voting.bpmn").replace(right, wrong)));
+        ModelFiles faulty = PACK.with(
+                Map.of("e-voting.bpmn", PACK.texts().get("e-voting.bpmn").replace(right, wrong)));
 
         assertThat(WORKBENCH.check(faulty).errors()).extracting(Finding::code).contains(code);
     }

@@ -121,7 +121,9 @@ class LogKeyAdminIT {
         try (LedgerNode node = LedgerNode.start(config)) {
             String added = new String(node.ledger().leaf(1).publicPart(), StandardCharsets.UTF_8);
             assertThat(added)
-                    .contains("key-added", "\"time\":\"" + node.ledger().logKeyAddedAt().orElseThrow() + "\"");
+                    .contains(
+                            "key-added",
+                            "\"time\":\"" + node.ledger().logKeyAddedAt().orElseThrow() + "\"");
         }
         assertThat(history().addedAt(key(firstKey))).isEmpty();
     }

@@ -48,7 +48,10 @@ final class ArchiveFormat {
     static void write(OutputStream out, File file, long epochSecond) throws IOException {
         byte[] content = file.content().getBytes(UTF_8);
         byte[] header = Arrays.copyOf(file.name().getBytes(US_ASCII), BLOCK);
-        put(header, NAME_LENGTH, "%07o\0%07o\0%07o\0%011o\0%011o\0        0".formatted(0644, 0, 0, content.length, epochSecond));
+        put(
+                header,
+                NAME_LENGTH,
+                "%07o\0%07o\0%07o\0%011o\0%011o\0        0".formatted(0644, 0, 0, content.length, epochSecond));
         int checksum = 0;
         for (byte octet : header) {
             checksum += octet;

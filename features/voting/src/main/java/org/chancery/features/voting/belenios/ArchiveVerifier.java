@@ -118,7 +118,8 @@ public final class ArchiveVerifier {
         trustees = ElectionTrustees.parseAndVerify(take(setup.trustees()));
         Reason.KEY_CEREMONY.unless(trustees.publicKey().equals(election.publicKey()));
         String list = take(setup.credentials());
-        Reason.UNSUPPORTED.unless(MessageCodec.readList(list, String.class).stream().noneMatch(weighted -> weighted.contains(",")));
+        Reason.UNSUPPORTED.unless(
+                MessageCodec.readList(list, String.class).stream().noneMatch(weighted -> weighted.contains(",")));
         for (BigInteger credential : MessageCodec.readList(list, BigInteger.class)) {
             Reason.DUPLICATE.unless(credentials.add(credential));
         }
@@ -147,7 +148,8 @@ public final class ArchiveVerifier {
         lastBallots.values().forEach(ballot -> tally = tally.plus(ballot.choices()));
         Reason.ENCRYPTED_TALLY.unless(sized.numTallied() == lastBallots.size()
                 && sized.totalWeight() == lastBallots.size()
-                && MessageCodec.read(take(sized.encryptedTally()), EncryptedTally.class).equals(tally));
+                && MessageCodec.read(take(sized.encryptedTally()), EncryptedTally.class)
+                        .equals(tally));
     }
 
     private void acceptDecryption(ArchiveFormat.Owned owned) {

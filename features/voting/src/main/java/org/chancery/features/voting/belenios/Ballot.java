@@ -36,7 +36,10 @@ public record Ballot(
                 credential,
                 IntStream.range(0, values.size())
                         .mapToObj(i -> EncryptedAnswer.create(
-                                election.publicKey(), voter, election.questions().get(i), values.get(i)))
+                                election.publicKey(),
+                                voter,
+                                election.questions().get(i),
+                                values.get(i)))
                         .toList());
     }
 
@@ -54,7 +57,8 @@ public record Ballot(
 
     /** Checks everything but whether the credential is on the election's list. Takes about 10 ms for each choice. */
     public void verify(ElectionParameters election) {
-        Reason.WRONG_ELECTION.unless(electionUuid.equals(election.uuid()) && electionHash.equals(election.fingerprint()));
+        Reason.WRONG_ELECTION.unless(
+                electionUuid.equals(election.uuid()) && electionHash.equals(election.fingerprint()));
         Reason.MALFORMED.unless(answers.size() == election.questions().size());
         ElectionGroup.requirePublicKey(credential);
         Reason.SIGNATURE.unless(signature
@@ -63,7 +67,8 @@ public record Ballot(
                 .isPresent());
         String voter = electionHash + "|" + credential;
         for (int i = 0; i < answers.size(); i++) {
-            answers.get(i).verify(election.publicKey(), voter, election.questions().get(i));
+            answers.get(i)
+                    .verify(election.publicKey(), voter, election.questions().get(i));
         }
     }
 
@@ -73,6 +78,7 @@ public record Ballot(
     }
 
     private String hash() {
-        return MessageCodec.fingerprint(new Ballot(electionUuid, electionHash, credential, answers, Optional.empty()).text());
+        return MessageCodec.fingerprint(
+                new Ballot(electionUuid, electionHash, credential, answers, Optional.empty()).text());
     }
 }

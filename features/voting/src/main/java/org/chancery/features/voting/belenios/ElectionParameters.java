@@ -15,7 +15,13 @@ import tools.jackson.databind.JsonNode;
  *     of its setup, followed by only some of its ballots
  */
 public record ElectionParameters(
-        String text, String fingerprint, String uuid, String name, BigInteger publicKey, List<Question> questions, Optional<Long> firstEntry) {
+        String text,
+        String fingerprint,
+        String uuid,
+        String name,
+        BigInteger publicKey,
+        List<Question> questions,
+        Optional<Long> firstEntry) {
 
     private static final int VERSION = 1;
     private static final int MAX_ANSWERS = 1_000;
@@ -50,8 +56,8 @@ public record ElectionParameters(
 
     public static ElectionParameters create(
             String uuid, String name, BigInteger publicKey, List<Question> questions, long firstEntry) {
-        return parse(MessageCodec.write(
-                new Message(VERSION, "", name, ElectionGroup.NAME, publicKey, questions, uuid, Optional.of(firstEntry))));
+        return parse(MessageCodec.write(new Message(
+                VERSION, "", name, ElectionGroup.NAME, publicKey, questions, uuid, Optional.of(firstEntry))));
     }
 
     public static ElectionParameters parse(String text) {

@@ -120,7 +120,10 @@ public final class ElectionTrustees {
         List<List<BigInteger>> plaintexts = tally.map((question, choice) -> {
             BigInteger factor = BigInteger.ONE;
             for (Map.Entry<Integer, BigInteger> weight : weights.entrySet()) {
-                BigInteger part = partials.get(weight.getKey()).decryptionFactors().get(question).get(choice);
+                BigInteger part = partials.get(weight.getKey())
+                        .decryptionFactors()
+                        .get(question)
+                        .get(choice);
                 factor = multiply(factor, ElectionGroup.power(part, weight.getValue()));
             }
             return ElectionGroup.divide(tally.get(question, choice).beta(), factor);
@@ -128,7 +131,8 @@ public final class ElectionTrustees {
         Map<BigInteger, Integer> logarithms = logarithmsUpTo(ballots);
         return plaintexts.stream().flatMap(List::stream).allMatch(logarithms::containsKey)
                 ? Optional.of(new Decrypted(
-                        tally.map((question, choice) -> logarithms.get(plaintexts.get(question).get(choice))),
+                        tally.map((question, choice) ->
+                                logarithms.get(plaintexts.get(question).get(choice))),
                         List.copyOf(weights.keySet())))
                 : Optional.empty();
     }

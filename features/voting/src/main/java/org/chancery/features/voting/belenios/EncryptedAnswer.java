@@ -23,8 +23,9 @@ public record EncryptedAnswer(
      * @param voter the election's fingerprint and the public credential, which bind the proofs to one ballot
      */
     static EncryptedAnswer create(BigInteger key, String voter, Question question, List<Integer> values) {
-        List<BigInteger> randomness =
-                Stream.generate(ElectionGroup::randomExponent).limit(values.size()).toList();
+        List<BigInteger> randomness = Stream.generate(ElectionGroup::randomExponent)
+                .limit(values.size())
+                .toList();
         List<Ciphertext> choices = IntStream.range(0, values.size())
                 .mapToObj(i -> Ciphertext.encrypt(key, values.get(i), randomness.get(i)))
                 .toList();
@@ -38,7 +39,8 @@ public record EncryptedAnswer(
         int position = Math.clamp(sum, question.min(), question.max()) - question.min();
         BigInteger ofSum = randomness.stream().skip(first).reduce(BigInteger.ZERO, BigInteger::add);
         if (!question.allowsBlank()) {
-            return new EncryptedAnswer(choices, individual, statements.overall().prove(position, ofSum), Optional.empty());
+            return new EncryptedAnswer(
+                    choices, individual, statements.overall().prove(position, ofSum), Optional.empty());
         }
         boolean blank = values.getFirst() == 1;
         BigInteger ofFlag = randomness.getFirst();

@@ -51,6 +51,9 @@ public record EncryptedTally(@JsonValue List<List<Ciphertext>> sums) {
     }
 
     boolean hasShapeOf(List<? extends List<?>> table) {
-        return sums.stream().map(List::size).toList().equals(table.stream().map(List::size).toList());
+        return sums.stream()
+                .map(List::size)
+                .toList()
+                .equals(table.stream().map(List::size).toList());
     }
 }

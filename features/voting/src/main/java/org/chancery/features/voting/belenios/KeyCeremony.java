@@ -127,8 +127,9 @@ public record KeyCeremony(
                 .reduce(BigInteger.ONE, ElectionGroup::multiply);
         Reason.KEY_CEREMONY.unless(key.publicKey().equals(expected));
         Reason.SIGNATURE.unless(signatures.isEmpty() || key.signature().isPresent());
-        key.signature().ifPresent(signature -> new SignedMessage(key.publicKey().toString(), signature)
-                .verify(Certificate.of(certs.get(trustee - 1)).verification()));
+        key.signature()
+                .ifPresent(signature -> new SignedMessage(key.publicKey().toString(), signature)
+                        .verify(Certificate.of(certs.get(trustee - 1)).verification()));
     }
 
     /** Evaluates a polynomial in the exponent, by Horner's rule. */

@@ -9,12 +9,17 @@ public record PartialDecryption(List<List<BigInteger>> decryptionFactors, List<L
 
     static PartialDecryption create(ElectionParameters election, EncryptedTally tally, BigInteger privateKey) {
         BigInteger publicKey = ElectionGroup.power(ElectionGroup.G, privateKey);
-        List<List<BigInteger>> factors = tally.map(
-                (question, choice) -> ElectionGroup.power(tally.get(question, choice).alpha(), privateKey));
-        return new PartialDecryption(factors, tally.map((question, choice) -> statement(
-                        election, tally.get(question, choice), publicKey, factors.get(question).get(choice))
-                .prove(0, privateKey)
-                .getFirst()));
+        List<List<BigInteger>> factors = tally.map((question, choice) ->
+                ElectionGroup.power(tally.get(question, choice).alpha(), privateKey));
+        return new PartialDecryption(
+                factors,
+                tally.map((question, choice) -> statement(
+                                election,
+                                tally.get(question, choice),
+                                publicKey,
+                                factors.get(question).get(choice))
+                        .prove(0, privateKey)
+                        .getFirst()));
     }
 
     /**

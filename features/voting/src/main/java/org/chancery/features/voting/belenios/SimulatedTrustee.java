@@ -115,7 +115,8 @@ public record SimulatedTrustee(String seed, Context context) {
     private BigInteger receive(String json) {
         EncryptedMessage encrypted = MessageCodec.read(json, EncryptedMessage.class);
         BigInteger key = ElectionGroup.divide(encrypted.beta(), power(encrypted.alpha(), decryptionKey()));
-        byte[] plain = aesGcm(Cipher.DECRYPT_MODE, key, encrypted.alpha(), HexFormat.of().parseHex(encrypted.data()));
+        byte[] plain = aesGcm(
+                Cipher.DECRYPT_MODE, key, encrypted.alpha(), HexFormat.of().parseHex(encrypted.data()));
         SignedMessage signed = MessageCodec.read(new String(plain, UTF_8), SignedMessage.class);
         ChannelMessage channel = MessageCodec.read(signed.message(), ChannelMessage.class);
         return MessageCodec.read(channel.message(), Secret.class).secret();

@@ -99,7 +99,9 @@ public record BoardEntry(String election, Type type, String json) {
             entries.add(of(election.uuid(), Type.PART, new Part(entries.size(), piece)));
         }
         entries.add(of(
-                election.uuid(), Type.SETUP, new Setup(election.text(), entries.size(), Sha256.hex(text), epochSecond)));
+                election.uuid(),
+                Type.SETUP,
+                new Setup(election.text(), entries.size(), Sha256.hex(text), epochSecond)));
         return entries;
     }
 

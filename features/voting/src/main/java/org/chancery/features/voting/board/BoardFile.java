@@ -53,7 +53,13 @@ public final class BoardFile implements BoardLog {
      * @param receipt the side ledger's receipt for entry {@code last}
      */
     public static void write(
-            OutputStream out, String election, BoardLog log, long first, List<Hash> firstProof, long last, String receipt) {
+            OutputStream out,
+            String election,
+            BoardLog log,
+            long first,
+            List<Hash> firstProof,
+            long last,
+            String receipt) {
         List<String> subtrees = firstProof.reversed().stream().map(Hash::hex).toList();
         writeLine(out, FIRST_LINE);
         writeLine(out, MessageCodec.write(new Header(election, first, subtrees, receipt)));
@@ -83,7 +89,8 @@ public final class BoardFile implements BoardLog {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             lines.readLine();
             Header header = MessageCodec.read(String.valueOf(lines.readLine()), Header.class);
-            BoardFile board = new BoardFile(file, header, SideReceiptText.parse(header.receipt().getBytes(UTF_8)));
+            BoardFile board = new BoardFile(
+                    file, header, SideReceiptText.parse(header.receipt().getBytes(UTF_8)));
             board.verifyEntries(lines);
             return board;
         } catch (MalformedTextException | CharacterCodingException | IllegalArgumentException e) {
@@ -92,10 +99,13 @@ public final class BoardFile implements BoardLog {
     }
 
     private void verifyEntries(BufferedReader lines) throws IOException {
-        Reason.NOT_IN_LEDGER.unless(receipt.log().endsWith("/" + BoardEntry.LEDGER) && header.first() <= receipt.index());
+        Reason.NOT_IN_LEDGER.unless(
+                receipt.log().endsWith("/" + BoardEntry.LEDGER) && header.first() <= receipt.index());
         MerkleFrontier tree = MerkleFrontier.of(
                 header.first(),
-                header.subtrees().stream().map(hex -> new Hash(HexFormat.of().parseHex(hex))).toList());
+                header.subtrees().stream()
+                        .map(hex -> new Hash(HexFormat.of().parseHex(hex)))
+                        .toList());
         for (long index = header.first(); index < receipt.index(); index++) {
             String line = lines.readLine();
             Reason.NOT_IN_LEDGER.unless(line != null);
@@ -108,7 +118,9 @@ public final class BoardFile implements BoardLog {
 
     /** Returns the hashes of the receipt's proof that cover earlier entries, following RFC 9162 §2.1.3.2. */
     private List<Hash> leftSiblings() {
-        SideLedgerAnchor anchor = AnchorVerifier.findAll(receipt.anchorReceipt().record().getBytes(UTF_8)).stream()
+        SideLedgerAnchor anchor = AnchorVerifier.findAll(
+                        receipt.anchorReceipt().record().getBytes(UTF_8))
+                .stream()
                 .filter(candidate -> candidate.log().equals(receipt.log()))
                 .findFirst()
                 .orElseThrow(() -> new ProtocolException(Reason.NOT_IN_LEDGER));

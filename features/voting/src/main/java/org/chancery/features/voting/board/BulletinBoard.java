@@ -152,7 +152,8 @@ public final class BulletinBoard {
 
     private void open(Setup setup, String credentials, long index) {
         ElectionParameters parsed = ElectionParameters.parse(setup.election());
-        Reason.WRONG_ELECTION.unless(parsed.uuid().equals(election) && parsed.firstEntry().equals(Optional.of(first)));
+        Reason.WRONG_ELECTION.unless(
+                parsed.uuid().equals(election) && parsed.firstEntry().equals(Optional.of(first)));
         Reason.UNSUPPORTED.unless(parsed.questions().size() == 1);
         for (String credential : MessageCodec.readList(credentials, String.class)) {
             Reason.DUPLICATE.unless(
@@ -180,10 +181,10 @@ public final class BulletinBoard {
     private void close(Close closing) {
         BitSet onPaper = Close.decode(closing.paperVoters());
         Reason.MALFORMED.unless(ended && parameters != null && onPaper.length() <= votersByCredential.size());
-        Reason.RESULT.unless(
-                closing.paperCounts().size() == parameters.questions().getFirst().size()
-                        && closing.paperCounts().stream().allMatch(count -> count >= 0)
-                        && closing.paperCounts().stream().mapToLong(count -> count).sum() == onPaper.cardinality());
+        Reason.RESULT.unless(closing.paperCounts().size()
+                        == parameters.questions().getFirst().size()
+                && closing.paperCounts().stream().allMatch(count -> count >= 0)
+                && closing.paperCounts().stream().mapToLong(count -> count).sum() == onPaper.cardinality());
         close = closing;
         paperVoters = onPaper;
     }
@@ -223,7 +224,10 @@ public final class BulletinBoard {
     public Optional<BoardEntry> findEntry(BoardLog log, long index) {
         List<BoardEntry> found = new ArrayList<>();
         if (first <= index && index <= lastEntry()) {
-            log.read(index, index + 1, (line, same) -> BoardEntry.parse(election, line).ifPresent(found::add));
+            log.read(
+                    index,
+                    index + 1,
+                    (line, same) -> BoardEntry.parse(election, line).ifPresent(found::add));
         }
         return found.stream().findFirst();
     }
@@ -239,12 +243,18 @@ public final class BulletinBoard {
 
     /** Returns a voter's ballots, oldest first. */
     public synchronized List<TrackedBallot> ballotsOf(int voter) {
-        return ballotsByVoter.getOrDefault(voter, List.of()).stream().map(this::track).toList();
+        return ballotsByVoter.getOrDefault(voter, List.of()).stream()
+                .map(this::track)
+                .toList();
     }
 
     /** Returns a page of all ballots, newest first. */
     public synchronized List<TrackedBallot> listBallots(long offset, int limit) {
-        return ballots.reversed().stream().skip(offset).limit(limit).map(this::track).toList();
+        return ballots.reversed().stream()
+                .skip(offset)
+                .limit(limit)
+                .map(this::track)
+                .toList();
     }
 
     private TrackedBallot track(CastBallot ballot) {
@@ -283,7 +293,10 @@ public final class BulletinBoard {
                     .collect(Collectors.toSet());
         }
         EncryptedTally[] sum = {EncryptedTally.empty(parameters().orElseThrow())};
-        read(log, counted::contains, entry -> sum[0] = sum[0].plus(Ballot.parse(entry.json()).choices()));
+        read(
+                log,
+                counted::contains,
+                entry -> sum[0] = sum[0].plus(Ballot.parse(entry.json()).choices()));
         return sum[0];
     }
 
@@ -318,13 +331,16 @@ public final class BulletinBoard {
     private ArchiveWriter writeSetup(BoardLog log, long opened, OutputStream out) {
         Map<Integer, String> texts = new HashMap<>();
         List<Setup> setups = new ArrayList<>();
-        log.read(first, opened + 1, (line, index) -> BoardEntry.parse(election, line).ifPresent(entry -> {
-            if (entry.type() == BoardEntry.Type.PART) {
-                addPart(entry, texts);
-            } else if (index == opened) {
-                setups.add(entry.read(Setup.class));
-            }
-        }));
+        log.read(
+                first,
+                opened + 1,
+                (line, index) -> BoardEntry.parse(election, line).ifPresent(entry -> {
+                    if (entry.type() == BoardEntry.Type.PART) {
+                        addPart(entry, texts);
+                    } else if (index == opened) {
+                        setups.add(entry.read(Setup.class));
+                    }
+                }));
         Setup setup = setups.getFirst();
         String[] documents = setup.join(texts).orElseThrow();
         ArchiveWriter archive = new ArchiveWriter(out, setup.epochSecond());

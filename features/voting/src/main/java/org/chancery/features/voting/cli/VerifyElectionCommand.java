@@ -102,7 +102,10 @@ public final class VerifyElectionCommand implements CommandExtension, Callable<I
         try {
             ByteArrayOutputStream output = new ByteArrayOutputStream();
             int exitCode = verifyReceipt(Files.writeString(scratch, entries.receipt()), output);
-            List<String> verdict = output.toString(UTF_8).lines().takeWhile(line -> !line.isEmpty()).toList();
+            List<String> verdict = output.toString(UTF_8)
+                    .lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .toList();
             if (exitCode == ExitCodes.FAILED) {
                 throw new CommandFailedException(String.join(" ", verdict));
             }
@@ -126,7 +129,8 @@ public final class VerifyElectionCommand implements CommandExtension, Callable<I
     }
 
     private int verifyReceipt(Path receipt, OutputStream output) {
-        List<String> arguments = new ArrayList<>(List.of(receipt.toString(), "--policy", policy.orElseThrow().toString()));
+        List<String> arguments = new ArrayList<>(
+                List.of(receipt.toString(), "--policy", policy.orElseThrow().toString()));
         keys.ifPresent(history -> arguments.addAll(List.of("--keys", history.toString())));
         PrintStream both = new PrintStream(output, true, UTF_8);
         return VerifyCommand.run(locale, both, both, arguments);
@@ -139,15 +143,27 @@ public final class VerifyElectionCommand implements CommandExtension, Callable<I
     }
 
     private int report(Report report, Optional<BulletinBoard> board) {
-        print(report.result().isPresent() ? "verify-election.valid" : "verify-election.unfinished", report.election().name());
+        print(
+                report.result().isPresent() ? "verify-election.valid" : "verify-election.unfinished",
+                report.election().name());
         Optional<Boolean> counted = trackingCode.map(code -> report.counted().contains(code.strip()));
         counted.ifPresent(found -> print(found ? "verify-election.counted" : "verify-election.not-counted"));
-        print("verify-election.election", report.election().uuid(), report.election().fingerprint());
-        print("verify-election.trustees", report.trustees().threshold(), report.trustees().size());
+        print(
+                "verify-election.election",
+                report.election().uuid(),
+                report.election().fingerprint());
+        print(
+                "verify-election.trustees",
+                report.trustees().threshold(),
+                report.trustees().size());
         print("verify-election.ballots", report.voters(), report.counted().size());
         board.map(BulletinBoard::turnout)
                 .ifPresentOrElse(
-                        turnout -> print("verify-election.paper", turnout.paperVoters(), turnout.overridden(), turnout.lateBallots()),
+                        turnout -> print(
+                                "verify-election.paper",
+                                turnout.paperVoters(),
+                                turnout.overridden(),
+                                turnout.lateBallots()),
                         () -> print("verify-election.archive-only"));
         report.tally().ifPresent(tally -> print("verify-election.tally", tally.fingerprint()));
         report.result().ifPresent(counts -> {
@@ -180,12 +196,16 @@ public final class VerifyElectionCommand implements CommandExtension, Callable<I
 
     /** Names and questions come from the file, so they must not be able to add lines. */
     private void print(String key, Object... arguments) {
-        spec.commandLine().getOut().println(TextSanitizer.sanitize(text(key, arguments)).replace('\n', ' '));
+        spec.commandLine()
+                .getOut()
+                .println(TextSanitizer.sanitize(text(key, arguments)).replace('\n', ' '));
     }
 
     private String text(String key, Object... arguments) {
         return new MessageFormat(
-                        ResourceBundle.getBundle("org.chancery.features.voting.messages", locale).getString(key), locale)
+                        ResourceBundle.getBundle("org.chancery.features.voting.messages", locale)
+                                .getString(key),
+                        locale)
                 .format(arguments);
     }
 }

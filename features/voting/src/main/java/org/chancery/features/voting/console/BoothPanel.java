@@ -36,18 +36,23 @@ class BoothPanel extends ScriptedPanel {
         context.elections()
                 .enterBooth(CurrentUser.actor(), election.id())
                 .lastTrackingCode()
-                .ifPresent(code -> lastBallot.add(
-                        MessageBanner.note(getTranslation("booth.voted"), getTranslation("booth.voted.text"), describe(code))));
+                .ifPresent(code -> lastBallot.add(MessageBanner.note(
+                        getTranslation("booth.voted"), getTranslation("booth.voted.text"), describe(code))));
         getElement().setAttribute("data-state", "choose");
         add(
                 lastBallot,
-                createForm("review", "booth.continue", createChoices(election), Widgets.hint(getTranslation("booth.secret"))),
+                createForm(
+                        "review",
+                        "booth.continue",
+                        createChoices(election),
+                        Widgets.hint(getTranslation("booth.secret"))),
                 createConfirmation(election),
                 Widgets.box("booth-done", createButton("booth.again")));
     }
 
     private HtmlContainer createChoices(Election election) {
-        HtmlContainer choices = new HtmlContainer("fieldset", new HtmlContainer("legend", new H2(election.terms().question())));
+        HtmlContainer choices = new HtmlContainer(
+                "fieldset", new HtmlContainer("legend", new H2(election.terms().question())));
         List<String> options = election.terms().options();
         for (int option = 1; option <= options.size(); option++) {
             choices.getElement().appendChild(createChoice(option, options.get(option - 1)));
@@ -71,7 +76,11 @@ class BoothPanel extends ScriptedPanel {
         H2 heading = new H2(getTranslation("booth.check"));
         heading.getElement().setAttribute("tabindex", "-1");
         HtmlContainer form = createForm(
-                "cast", "booth.cast", heading, new Paragraph(election.terms().question()), Widgets.styled(new Paragraph(), "booth-choice"));
+                "cast",
+                "booth.cast",
+                heading,
+                new Paragraph(election.terms().question()),
+                Widgets.styled(new Paragraph(), "booth-choice"));
         form.add(Widgets.styled(createButton("booth.change"), "plain"));
         return form;
     }
@@ -85,14 +94,17 @@ class BoothPanel extends ScriptedPanel {
     private Div describe(String trackingCode) {
         return new Div(
                 code(trackingCode),
-                new Paragraph(PortalPaths.link(BulletinBoardController.path(election, trackingCode), getTranslation("booth.track"))));
+                new Paragraph(PortalPaths.link(
+                        BulletinBoardController.path(election, trackingCode), getTranslation("booth.track"))));
     }
 
     /** Returns the election and the voter's credential as JSON; empty if an error is shown instead. */
     @ClientCallable
     private String enter() {
         AtomicReference<String> json = new AtomicReference<>("");
-        feedback.report(context.errors(), () -> json.set(toJson(context.elections().enterBooth(CurrentUser.actor(), election))));
+        feedback.report(
+                context.errors(),
+                () -> json.set(toJson(context.elections().enterBooth(CurrentUser.actor(), election))));
         return json.get();
     }
 
@@ -104,11 +116,13 @@ class BoothPanel extends ScriptedPanel {
             try {
                 code.set(context.elections().cast(CurrentUser.actor(), election, ballot));
             } catch (EngineException.UnknownOutcome | EngineException.NotCurrent | EngineException.NoQuorum e) {
-                feedback.show(MessageBanner.problem(getTranslation("booth.unconfirmed"), getTranslation("booth.unconfirmed.text")));
+                feedback.show(MessageBanner.problem(
+                        getTranslation("booth.unconfirmed"), getTranslation("booth.unconfirmed.text")));
                 return;
             }
             lastBallot.removeAll();
-            feedback.show(MessageBanner.done(getTranslation("booth.done"), getTranslation("booth.done.text"), describe(code.get())));
+            feedback.show(MessageBanner.done(
+                    getTranslation("booth.done"), getTranslation("booth.done.text"), describe(code.get())));
         });
         return code.get();
     }

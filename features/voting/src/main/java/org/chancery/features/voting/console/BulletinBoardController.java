@@ -89,33 +89,45 @@ class BulletinBoardController implements PortalModule {
     @GetMapping("/" + PATH)
     ResponseEntity<String> listElections(HttpServletRequest request) {
         return portal.render(request, page -> {
-            page.back("transparency", page.t("portal.transparency")).heading(page.t("board.title")).lead(page.t("board.title.summary"));
+            page.back("transparency", page.t("portal.transparency"))
+                    .heading(page.t("board.title"))
+                    .lead(page.t("board.title.summary"));
             List<Election> elections = context.elections().list(pageNumber(page));
-            HtmlTable table = new HtmlTable(page.t("board.title"), List.of(page.t("elections.name"), page.t("elections.phase")));
+            HtmlTable table =
+                    new HtmlTable(page.t("board.title"), List.of(page.t("elections.name"), page.t("elections.phase")));
             elections.forEach(election -> table.addRow(List.of(
-                    anchor(path(election.id()), election.terms().name()), text(page.t("election.phase." + election.phase())))));
-            page.add(elections.isEmpty() ? emptyState(page.t("elections.empty")) : table.element(), pager(page, PATH, elections));
+                    anchor(path(election.id()), election.terms().name()),
+                    text(page.t("election.phase." + election.phase())))));
+            page.add(
+                    elections.isEmpty() ? emptyState(page.t("elections.empty")) : table.element(),
+                    pager(page, PATH, elections));
         });
     }
 
     @GetMapping("/" + PATH + "/{id}")
     ResponseEntity<String> showElection(@PathVariable String id, HttpServletRequest request) {
-        return portal.render(request, page -> writeElection(page, context.elections().get(id)), "voting");
+        return portal.render(
+                request, page -> writeElection(page, context.elections().get(id)), "voting");
     }
 
     private void writeElection(HtmlPage page, Election election) {
         page.content().addClass("election");
-        page.back(PATH, page.t("board.title")).heading(election.terms().name()).lead(election.terms().question());
+        page.back(PATH, page.t("board.title"))
+                .heading(election.terms().name())
+                .lead(election.terms().question());
         if (!page.parameter("code").isEmpty()) {
             page.add(trackingResult(page, election));
         }
         Optional<Board> board = context.elections().findBoard(election.id());
-        board.flatMap(Board::outcome).ifPresentOrElse(
-                outcome -> page.add(result(page, election, outcome)),
-                () -> page.add(paragraph(page.t("election.phase." + election.phase()))));
+        board.flatMap(Board::outcome)
+                .ifPresentOrElse(
+                        outcome -> page.add(result(page, election, outcome)),
+                        () -> page.add(paragraph(page.t("election.phase." + election.phase()))));
         if (election.phase() == Phase.OPEN) {
             page.add(
-                    paragraph(page.t("election.open-until", context.time().dateTime(election.closesAt().orElseThrow(), page.locale()))),
+                    paragraph(page.t(
+                            "election.open-until",
+                            context.time().dateTime(election.closesAt().orElseThrow(), page.locale()))),
                     paragraph(anchor(ElectionView.path(election), page.t("board.vote"))));
         }
         board.ifPresent(opened -> page.add(
@@ -125,7 +137,11 @@ class BulletinBoardController implements PortalModule {
                         form(
                                 path(election.id()),
                                 page.t("board.track.button"),
-                                field(page.t("board.code"), "", input("code", "code", page.parameter("code")).attr("autocomplete", "off")))),
+                                field(
+                                        page.t("board.code"),
+                                        "",
+                                        input("code", "code", page.parameter("code"))
+                                                .attr("autocomplete", "off")))),
                 proofs(page, election, opened),
                 ballots(page, election)));
     }
@@ -135,7 +151,8 @@ class BulletinBoardController implements PortalModule {
                 .findBallot(election.id(), page.parameter("code").replaceAll("\\s", ""))
                 .map(TrackedBallot::status);
         String key = "board.ballot." + status.map(Status::name).orElse("unknown");
-        Kind kind = status.map(found -> found == Status.COUNTS ? Kind.DONE : Kind.NOTE).orElse(Kind.PROBLEM);
+        Kind kind = status.map(found -> found == Status.COUNTS ? Kind.DONE : Kind.NOTE)
+                .orElse(Kind.PROBLEM);
         return notice(kind, page.t(key), page.t(key + ".text"));
     }
 
@@ -155,7 +172,10 @@ class BulletinBoardController implements PortalModule {
         String trustees = outcome.trustees().stream()
                 .map(seat -> page.departmentName(election.terms().trustees().get(seat - 1)))
                 .collect(Collectors.joining(page.t("board.separator")));
-        return section(page.t("board.result"), table.element().attr("tabindex", "0"), paragraph(page.t("board.result.text", trustees)));
+        return section(
+                page.t("board.result"),
+                table.element().attr("tabindex", "0"),
+                paragraph(page.t("board.result.text", trustees)));
     }
 
     private static Element turnout(HtmlPage page, Board board) {
@@ -175,14 +195,24 @@ class BulletinBoardController implements PortalModule {
     private static Element proofs(HtmlPage page, Election election, Board board) {
         String base = path(election.id());
         List<Map.Entry<String, String>> fingerprints = new ArrayList<>(List.of(
-                Map.entry(page.t("board.trustees"), page.t("board.trustees.text", election.terms().threshold(), election.terms().trustees().size())),
+                Map.entry(
+                        page.t("board.trustees"),
+                        page.t(
+                                "board.trustees.text",
+                                election.terms().threshold(),
+                                election.terms().trustees().size())),
                 Map.entry(page.t("board.fingerprint"), MessageCodec.fingerprint(board.parameters()))));
-        board.tally().ifPresent(tally -> fingerprints.add(Map.entry(page.t("board.tally"), MessageCodec.fingerprint(tally))));
+        board.tally()
+                .ifPresent(
+                        tally -> fingerprints.add(Map.entry(page.t("board.tally"), MessageCodec.fingerprint(tally))));
         Element section = section(page.t("board.verify"), facts(fingerprints));
         if (board.tally().isPresent()) {
             section.appendChildren(List.of(
                     paragraph(page.t("board.verify.text")),
-                    element("p", "election-code", "chancery verify election %s.board --policy log.policy".formatted(election.id())),
+                    element(
+                            "p",
+                            "election-code",
+                            "chancery verify election %s.board --policy log.policy".formatted(election.id())),
                     element(
                             "ul",
                             "",
@@ -206,7 +236,8 @@ class BulletinBoardController implements PortalModule {
     private Element ballots(HtmlPage page, Election election) {
         List<TrackedBallot> ballots = context.elections().listBallots(election.id(), pageNumber(page));
         HtmlTable table = new HtmlTable(
-                page.t("board.ballots"), List.of(page.t("board.code"), page.t("elections.phase"), page.t("board.proofs")));
+                page.t("board.ballots"),
+                List.of(page.t("board.code"), page.t("elections.phase"), page.t("board.proofs")));
         ballots.forEach(ballot -> table.addRow(List.of(
                 element("code", "", ballot.trackingCode()),
                 text(page.t("board.status." + ballot.status())),
@@ -242,13 +273,21 @@ class BulletinBoardController implements PortalModule {
 
     @GetMapping("/" + PATH + "/{id}/entries/{index:\\d{1,18}}")
     ResponseEntity<String> showEntry(@PathVariable String id, @PathVariable long index) {
-        return ResponseEntity.ok().contentType(MediaType.APPLICATION_JSON).body(context.elections().getEntry(id, index));
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(context.elections().getEntry(id, index));
     }
 
     @GetMapping("/" + PATH + "/{id}/files/{format:board|bel}")
-    void download(@PathVariable String id, @PathVariable String format, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Consumer<OutputStream> writer =
-                format.equals("bel") ? context.elections().exportArchive(id) : context.elections().exportBoard(id);
+    void download(
+            @PathVariable String id,
+            @PathVariable String format,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
+        Consumer<OutputStream> writer = format.equals("bel")
+                ? context.elections().exportArchive(id)
+                : context.elections().exportBoard(id);
         String client = request.getRemoteAddr();
         if (downloading.size() >= MAX_DOWNLOADS || !downloading.add(client)) {
             throw new EngineException.NotCurrent(null);

@@ -55,7 +55,8 @@ public class ElectionView extends AbstractConsoleView implements BeforeEnterObse
     public void beforeEnter(BeforeEnterEvent event) {
         Election election;
         try {
-            election = context.elections().get(event.getRouteParameters().get("id").orElseThrow());
+            election =
+                    context.elections().get(event.getRouteParameters().get("id").orElseThrow());
         } catch (EngineException.NotFound unknown) {
             event.rerouteToError(NotFoundException.class);
             return;
@@ -80,13 +81,16 @@ public class ElectionView extends AbstractConsoleView implements BeforeEnterObse
         shown = election;
         status.setText(
                 election.phase() == Phase.OPEN
-                        ? t("election.open-until", context.time().dateTime(election.closesAt().orElseThrow(), getLocale()))
+                        ? t(
+                                "election.open-until",
+                                context.time().dateTime(election.closesAt().orElseThrow(), getLocale()))
                         : t("election.phase." + election.phase()));
         Actor user = CurrentUser.actor();
         Optional<Round> round = election.round();
         Task next = new Task(
                 election.phase() == Phase.OPEN && user.hasRole(Actor.Role.APPLICANT),
-                election.phase().acceptsPaperVotes() && user.groups().contains(election.terms().pollingGroup()),
+                election.phase().acceptsPaperVotes()
+                        && user.groups().contains(election.terms().pollingGroup()),
                 round,
                 round.flatMap(current -> election.seatsOf(user).stream()
                         .filter(seat -> !election.hasSent(seat, current))

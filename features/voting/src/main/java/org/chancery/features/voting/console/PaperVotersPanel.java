@@ -31,20 +31,27 @@ class PaperVotersPanel extends Section {
                 count,
                 feedback,
                 createForm("paper-voters", "paper.record", true),
-                new DisclosurePanel("paper-correct", getTranslation("paper.correct"), createForm("paper-mistakes", "paper.remove", false)));
+                new DisclosurePanel(
+                        "paper-correct",
+                        getTranslation("paper.correct"),
+                        createForm("paper-mistakes", "paper.remove", false)));
     }
 
     private SimpleForm createForm(String id, String buttonKey, boolean voted) {
         SimpleForm form = new SimpleForm(context.errors());
         LabelledField field = form.addField(
                 "identifiers",
-                LabelledField.textArea(id, getTranslation("paper.identifiers"), getTranslation("paper.identifiers.hint", ElectionService.MAX_PAPER_BATCH)));
+                LabelledField.textArea(
+                        id,
+                        getTranslation("paper.identifiers"),
+                        getTranslation("paper.identifiers.hint", ElectionService.MAX_PAPER_BATCH)));
         return form.onSubmit(getTranslation(buttonKey), () -> {
             feedback.removeAll();
             List<String> identifiers = field.value().strip().lines().toList();
             context.elections().recordPaperVoters(CurrentUser.actor(), election, identifiers, voted);
             field.clear();
-            count.setText(getTranslation("paper.count", context.elections().get(election).paperVoters()));
+            count.setText(getTranslation(
+                    "paper.count", context.elections().get(election).paperVoters()));
             feedback.show(MessageBanner.done(getTranslation("paper.saved"), count.getText()));
         });
     }

@@ -22,7 +22,8 @@ abstract class ScriptedPanel extends HtmlContainer {
                 .setAttribute(
                         "data-texts",
                         toJson(Stream.concat(Stream.of("failed", "working"), Stream.of(problems))
-                                .collect(Collectors.toMap(name -> name, name -> getTranslation("voting-script." + name)))));
+                                .collect(Collectors.toMap(
+                                        name -> name, name -> getTranslation("voting-script." + name)))));
     }
 
     static String toJson(Object value) {

@@ -38,12 +38,16 @@ class TrusteePanel extends ScriptedPanel {
         this.round = election.round().orElseThrow();
         this.feedback = feedback;
         this.onSent = onSent;
-        getElement().setAttribute("data-round", round.name()).setAttribute("data-input", toJson(collectInput(election)));
+        getElement()
+                .setAttribute("data-round", round.name())
+                .setAttribute("data-input", toJson(collectInput(election)));
         String prefix = "trustee." + round;
         add(
                 new H2(getTranslation(prefix)),
                 Widgets.muted(getTranslation(
-                        "trustee.you", seat, Widgets.departmentName(this, election.terms().trustees().get(seat - 1)))),
+                        "trustee.you",
+                        seat,
+                        Widgets.departmentName(this, election.terms().trustees().get(seat - 1)))),
                 Widgets.styled(new Paragraph(), "trustee-threshold"),
                 createForm(
                         "send",
@@ -56,7 +60,10 @@ class TrusteePanel extends ScriptedPanel {
 
     private Map<String, Object> collectInput(Election current) {
         Map<String, Object> input = new HashMap<>();
-        input.put("context", KeyCeremony.Context.of(current.terms().trustees().size(), current.terms().threshold(), seat));
+        input.put(
+                "context",
+                KeyCeremony.Context.of(
+                        current.terms().trustees().size(), current.terms().threshold(), seat));
         if (round != Round.CERTIFICATE) {
             input.put(
                     "certs",
@@ -74,7 +81,8 @@ class TrusteePanel extends ScriptedPanel {
     }
 
     private Div createCodeField() {
-        NativeLabel label = new NativeLabel(getTranslation(round == Round.CERTIFICATE ? "trustee.confirm-code" : "trustee.code"));
+        NativeLabel label =
+                new NativeLabel(getTranslation(round == Round.CERTIFICATE ? "trustee.confirm-code" : "trustee.code"));
         label.setFor("trustee-code");
         Div field = Widgets.box("ground-field", label);
         field.getElement()
@@ -93,7 +101,9 @@ class TrusteePanel extends ScriptedPanel {
         feedback.report(
                 context.errors(),
                 () -> json.set(toJson(context.elections().listTrusteeMessages(CurrentUser.actor(), election).stream()
-                        .flatMap(messages -> messages.stream().skip(Round.POLYNOMIAL.ordinal()).limit(1))
+                        .flatMap(messages -> messages.stream()
+                                .skip(Round.POLYNOMIAL.ordinal())
+                                .limit(1))
                         .toList())));
         return json.get();
     }
@@ -102,7 +112,8 @@ class TrusteePanel extends ScriptedPanel {
     private void submit(String message) {
         feedback.report(context.errors(), () -> {
             context.elections().submit(CurrentUser.actor(), election, seat, round, message);
-            feedback.show(MessageBanner.done(getTranslation("trustee." + round + ".sent"), getTranslation("trustee." + round + ".next")));
+            feedback.show(MessageBanner.done(
+                    getTranslation("trustee." + round + ".sent"), getTranslation("trustee." + round + ".next")));
             onSent.run();
         });
     }

@@ -14,7 +14,11 @@ record VotingConsoleModule(VotingScreenContext context) implements ConsoleModule
     @Override
     public List<NavigationItem> navigationItems() {
         return List.of(new NavigationItem(
-                "elections.title", ElectionsView.ROUTE, NavigationItem.Group.WORK, "check", Set.of(Role.APPLICANT, Role.CLERK)));
+                "elections.title",
+                ElectionsView.ROUTE,
+                NavigationItem.Group.WORK,
+                "check",
+                Set.of(Role.APPLICANT, Role.CLERK)));
     }
 
     @Override

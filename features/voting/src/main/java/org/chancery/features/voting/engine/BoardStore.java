@@ -61,11 +61,13 @@ final class BoardStore implements BoardLog {
 
     /** Returns the board with all entries that this node has. The election must have a first entry. */
     BulletinBoard get(StoredElection election) {
-        Function<String, BulletinBoard> create = id -> new BulletinBoard(id, election.firstEntry().orElseThrow());
+        Function<String, BulletinBoard> create =
+                id -> new BulletinBoard(id, election.firstEntry().orElseThrow());
         if (election.phase() != Phase.DECIDED) {
             return catchUp(running.get(election.id(), create));
         }
-        Optional.ofNullable(running.asMap().remove(election.id())).ifPresent(board -> decided.put(election.id(), board));
+        Optional.ofNullable(running.asMap().remove(election.id()))
+                .ifPresent(board -> decided.put(election.id(), board));
         return catchUp(decided.get(election.id(), id -> {
             if (!replays.tryAcquire()) {
                 throw new EngineException.NotCurrent(null);
@@ -95,9 +97,11 @@ final class BoardStore implements BoardLog {
     BulletinBoard append(StoredElection election, Function<BulletinBoard, List<BoardEntry>> decision) {
         writeLock.lock();
         try {
-            long term = translate(() -> ledger().writableTerm()).orElseThrow(() -> new EngineException.NotCurrent(null));
+            long term =
+                    translate(() -> ledger().writableTerm()).orElseThrow(() -> new EngineException.NotCurrent(null));
             for (BoardEntry entry : decision.apply(get(election))) {
-                LedgerEntry leaf = new LedgerEntry(UUID.randomUUID(), entry.line().getBytes(UTF_8), new byte[0]);
+                LedgerEntry leaf =
+                        new LedgerEntry(UUID.randomUUID(), entry.line().getBytes(UTF_8), new byte[0]);
                 try {
                     ledger().append(leaf, term);
                 } catch (LedgerException.UnknownOutcome e) {
@@ -131,7 +135,10 @@ final class BoardStore implements BoardLog {
     static <T> T translate(Supplier<T> action) {
         try {
             return action.get();
-        } catch (LedgerException.Unavailable | LedgerException.NoQuorum | LedgerException.StaleTerm | LedgerException.UnknownOutcome e) {
+        } catch (LedgerException.Unavailable
+                | LedgerException.NoQuorum
+                | LedgerException.StaleTerm
+                | LedgerException.UnknownOutcome e) {
             throw new EngineException.NotCurrent(e);
         }
     }

@@ -41,8 +41,8 @@ record CollectBallotsTask(String period) implements TemplateTask {
         if (election.phase() == Phase.READY) {
             Duration length = parse(context.read(period))
                     .filter(value -> value.compareTo(MIN_PERIOD) >= 0 && value.compareTo(MAX_PERIOD) <= 0)
-                    .orElseThrow(
-                            () -> context.error("invalid", new EngineException.NotPermitted("election.period", Map.of())));
+                    .orElseThrow(() ->
+                            context.error("invalid", new EngineException.NotPermitted("election.period", Map.of())));
             ElectionRepository elections = new ElectionRepository(context.connection());
             elections.setVotingPeriod(election.id(), length);
             elections.setPhase(election.id(), Phase.OPENING);

@@ -46,7 +46,8 @@ record CreateElectionTask(
             Property.required("rollRegister", TemplateProperties.CODE).withChoices(RegisterDeclaration.SUFFIX);
     private static final Property POLLING_GROUP = Property.required("pollingGroup", TemplateProperties.CODE);
     private static final Property TRUSTEES = Property.required(
-            "trusteeGroups", "%1$s( *, *%1$s){1,%2$d}".formatted(TemplateProperties.CODE, BulletinBoard.MAX_TRUSTEES - 1));
+            "trusteeGroups",
+            "%1$s( *, *%1$s){1,%2$d}".formatted(TemplateProperties.CODE, BulletinBoard.MAX_TRUSTEES - 1));
     private static final Property THRESHOLD = Property.required("trusteesNeeded", "[2-9]|1\\d");
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
@@ -100,7 +101,13 @@ record CreateElectionTask(
                 pollingGroup,
                 trustees,
                 threshold);
-        elections.insert(ElectionParameters.newUuid(), context.caseNumber(), context.transitions().rootId(), terms, context.executionId(), context.now());
+        elections.insert(
+                ElectionParameters.newUuid(),
+                context.caseNumber(),
+                context.transitions().rootId(),
+                terms,
+                context.executionId(),
+                context.now());
     }
 
     /**

@@ -24,7 +24,8 @@ record CredentialAuthority(ModuleContext context) {
      * @throws EngineException.NotPermitted if the roll is empty or too large
      */
     List<BigInteger> issueAll(StoredElection election) {
-        LocalDate today = LocalDate.ofInstant(context.clock().instant(), context.config().zone());
+        LocalDate today =
+                LocalDate.ofInstant(context.clock().instant(), context.config().zone());
         List<String> references = context.transactions()
                 .run(connection -> new RegisterReader(connection)
                         .listReferences(election.terms().roll(), today, context.keys()));
@@ -42,9 +43,14 @@ record CredentialAuthority(ModuleContext context) {
     List<VoterCredential> derive(StoredElection election, List<String> identifiers) {
         byte[] key = BoardStore.translate(() -> context.keys().find(keyId(election)))
                 .orElseThrow(() -> new EngineException.NotPermitted("election.not-open", Map.of()));
-        return context.transactions()
+        return context
+                .transactions()
                 .run(connection -> new RegisterReader(connection)
-                        .locate(election.terms().roll(), identifiers, context.keys(), context.config().checks()))
+                        .locate(
+                                election.terms().roll(),
+                                identifiers,
+                                context.keys(),
+                                context.config().checks()))
                 .stream()
                 .map(reference -> derive(election, key, reference))
                 .toList();

@@ -165,7 +165,8 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
                 .map(account -> account.profile().verifiedIdentifier())
                 .filter(verified -> !verified.isEmpty())
                 .orElseThrow(() -> refusal("election.unverified"));
-        VoterCredential credential = credentials.derive(election, List.of(identifier)).getFirst();
+        VoterCredential credential =
+                credentials.derive(election, List.of(identifier)).getFirst();
         BigInteger publicKey = credential.publicKey();
         int position = requireOpened(election).findVoter(publicKey).orElseThrow(() -> refusal("election.not-on-roll"));
         require(!election.paperVoters().get(position), "election.voted-on-paper");
@@ -178,8 +179,7 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
         StoredElection election = load(id);
         String code = MessageCodec.fingerprint(text);
         // A retry must find what the previous leader committed. Appending nothing fails until this node has all of it.
-        if (findOpened(election).isPresent()
-                && isCommitted(boards.append(election, board -> List.of()), code)) {
+        if (findOpened(election).isPresent() && isCommitted(boards.append(election, board -> List.of()), code)) {
             return code;
         }
         Voter voter = admit(user, election);
@@ -238,7 +238,8 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
             board.findVoter(derived.get(line).publicKey()).ifPresentOrElse(positions::set, () -> unknown.add(number));
         }
         if (!unknown.isEmpty()) {
-            throw new InvalidInput("identifiers", "election.paper-unknown", Map.of("lines", String.join(", ", unknown)));
+            throw new InvalidInput(
+                    "identifiers", "election.paper-unknown", Map.of("lines", String.join(", ", unknown)));
         }
         return positions;
     }
@@ -267,13 +268,15 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
             StoredElection locked = elections.lock(id);
             requireTurn(elections, locked, trustee, seat, round);
             elections.addMessage(id, seat, round, trustee.personId(), canonical);
-            elections.recordEvent(locked,
+            elections.recordEvent(
+                    locked,
                     "trustee-message",
                     Map.of("seat", seat, "round", round.name(), "hash", MessageCodec.fingerprint(canonical)));
         });
     }
 
-    private void requireTurn(ElectionRepository elections, StoredElection stored, Actor trustee, int seat, Round round) {
+    private void requireTurn(
+            ElectionRepository elections, StoredElection stored, Actor trustee, int seat, Round round) {
         Election election = toElection(elections, stored);
         require(election.seatsOf(trustee).contains(seat), "election.trustees-only");
         require(election.round().equals(Optional.of(round)) && !election.hasSent(seat, round), "election.other-round");
@@ -304,7 +307,9 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
                 PartialDecryption partial = MessageCodec.read(json, PartialDecryption.class);
                 partial.verify(
                         board.parameters().orElseThrow(),
-                        board.closing().orElseThrow(() -> new EngineException.NotCurrent(null)).tally(),
+                        board.closing()
+                                .orElseThrow(() -> new EngineException.NotCurrent(null))
+                                .tally(),
                         ElectionTrustees.of(ceremony).keyOf(seat));
                 yield partial;
             }

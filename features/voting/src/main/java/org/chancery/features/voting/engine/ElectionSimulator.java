@@ -95,7 +95,8 @@ public record ElectionSimulator(EngineServices services, String election, Functi
     public Ballot createBallot(Actor voter, int option) {
         Booth booth = elections().enterBooth(voter, election);
         ElectionParameters parameters = ElectionParameters.parse(booth.parameters());
-        List<Integer> values = IntStream.range(0, parameters.questions().getFirst().size())
+        List<Integer> values = IntStream.range(
+                        0, parameters.questions().getFirst().size())
                 .mapToObj(choice -> choice == option ? 1 : 0)
                 .toList();
         return Ballot.create(parameters, new VoterCredential(election, booth.credential()), List.of(values));

@@ -90,7 +90,10 @@ final class ElectionWorker implements Runnable {
                 move(election);
                 election = read(elections -> elections.get(start.id()));
             }
-        } catch (EngineException.NotCurrent | EngineException.NoQuorum | EngineException.UnknownOutcome | EngineException.DiskFull e) {
+        } catch (EngineException.NotCurrent
+                | EngineException.NoQuorum
+                | EngineException.UnknownOutcome
+                | EngineException.DiskFull e) {
             LOG.info("Election {} will continue later: {}", start.id(), e.toString());
         } catch (RuntimeException e) {
             if (!(e instanceof EngineException.NotPermitted)) { // the incident explains a refusal
@@ -134,14 +137,23 @@ final class ElectionWorker implements Runnable {
     private void open(StoredElection election) {
         if (election.firstEntry().isEmpty()) {
             if (boards.findLedger().isEmpty()) {
-                context.shard().replicas().main().services().service(SideLedgerAdminService.class).ensure(BoardEntry.LEDGER);
+                context.shard()
+                        .replicas()
+                        .main()
+                        .services()
+                        .service(SideLedgerAdminService.class)
+                        .ensure(BoardEntry.LEDGER);
             }
-            boards.findLedger().ifPresent(ledger -> write(
-                    election, (elections, locked) -> elections.setFirstEntry(election.id(), ledger.head().size())));
+            boards.findLedger()
+                    .ifPresent(ledger -> write(
+                            election,
+                            (elections, locked) -> elections.setFirstEntry(
+                                    election.id(), ledger.head().size())));
             return;
         }
         List<BoardEntry> setup = boards.get(election).parameters().isPresent() ? List.of() : createSetup(election);
-        BulletinBoard board = boards.append(election, current -> current.parameters().isPresent() ? List.of() : setup);
+        BulletinBoard board =
+                boards.append(election, current -> current.parameters().isPresent() ? List.of() : setup);
         ElectionParameters parameters = board.parameters().orElseThrow(() -> new EngineException.NotCurrent(null));
         write(election, (elections, locked) -> {
             Instant closesAt = context.clock().instant().plus(election.votingPeriod());
@@ -159,7 +171,8 @@ final class ElectionWorker implements Runnable {
 
     private List<BoardEntry> createSetup(StoredElection election) {
         Terms terms = election.terms();
-        KeyCeremony ceremony = read(elections -> elections.findMessages(election)).ceremony();
+        KeyCeremony ceremony =
+                read(elections -> elections.findMessages(election)).ceremony();
         List<BigInteger> publicCredentials = credentials.issueAll(election);
         return BoardEntry.ofSetup(
                 ElectionParameters.create(
@@ -223,7 +236,9 @@ final class ElectionWorker implements Runnable {
         BulletinBoard sealed = boards.get(election);
         Optional<ElectionTrustees.Decrypted> decrypted = ElectionTrustees.of(messages.ceremony())
                 .decryptWithAny(
-                        sealed.closing().orElseThrow(() -> new EngineException.NotCurrent(null)).tally(),
+                        sealed.closing()
+                                .orElseThrow(() -> new EngineException.NotCurrent(null))
+                                .tally(),
                         partials,
                         sealed.turnout().counted());
         if (decrypted.isEmpty()) {
@@ -233,26 +248,38 @@ final class ElectionWorker implements Runnable {
         }
         List<BoardEntry> entries = new ArrayList<>();
         for (int seat : decrypted.get().trustees()) {
-            entries.add(BoardEntry.of(election.id(), Type.DECRYPTION, new BoardEntry.Decryption(seat, partials.get(seat))));
+            entries.add(
+                    BoardEntry.of(election.id(), Type.DECRYPTION, new BoardEntry.Decryption(seat, partials.get(seat))));
         }
         entries.add(BoardEntry.of(
-                election.id(), Type.RESULT, new BoardEntry.Result(decrypted.get().trustees(), decrypted.get().counts())));
-        BulletinBoard board = boards.append(election, current -> current.result().isPresent() ? List.of() : entries);
-        complete(election, Phase.DECIDED, TallyTask.toVariables(board.turnout(), findOutcome(board).orElseThrow()));
+                election.id(),
+                Type.RESULT,
+                new BoardEntry.Result(
+                        decrypted.get().trustees(), decrypted.get().counts())));
+        BulletinBoard board =
+                boards.append(election, current -> current.result().isPresent() ? List.of() : entries);
+        complete(
+                election,
+                Phase.DECIDED,
+                TallyTask.toVariables(board.turnout(), findOutcome(board).orElseThrow()));
     }
 
     static Optional<Outcome> findOutcome(BulletinBoard board) {
         return board.result()
                 .map(result -> new Outcome(
-                        result.counts().getFirst(), board.closing().orElseThrow().paperCounts(), result.trustees()));
+                        result.counts().getFirst(),
+                        board.closing().orElseThrow().paperCounts(),
+                        result.trustees()));
     }
 
     /** Sets the phase first, because the case may run on to the next election step. */
     private void complete(StoredElection election, Phase next, Map<String, Object> variables) {
-        write(election, (elections, locked) -> findStep(elections.connection(), locked).ifPresent(step -> {
-            elections.setPhase(election.id(), next);
-            step.complete(variables);
-        }));
+        write(
+                election,
+                (elections, locked) -> findStep(elections.connection(), locked).ifPresent(step -> {
+                    elections.setPhase(election.id(), next);
+                    step.complete(variables);
+                }));
     }
 
     /** Returns empty if the step has been interrupted, suspended or has an incident. */

@@ -45,17 +45,18 @@ record TallyTask(Optional<String> paperCounts) implements TemplateTask {
     @Override
     public void run(Context handlerContext) {
         ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
-        StoredElection election = CreateElectionTask.resume(context, Phase.OPEN, Phase.CLOSED, Phase.SEALING, Phase.DECRYPTING);
+        StoredElection election =
+                CreateElectionTask.resume(context, Phase.OPEN, Phase.CLOSED, Phase.SEALING, Phase.DECRYPTING);
         if (!election.phase().acceptsPaperVotes()) {
             return; // the step is entered again
         }
-        if (election.phase() == Phase.OPEN && context.now().isBefore(election.closesAt().orElseThrow())) {
+        if (election.phase() == Phase.OPEN
+                && context.now().isBefore(election.closesAt().orElseThrow())) {
             throw new EngineException.NotPermitted("election.step-order", Map.of());
         }
         int choices = election.terms().options().size() + 1;
-        List<Integer> counts = paperCounts
-                .map(variable -> toCounts(context.read(variable)))
-                .orElse(Collections.nCopies(choices, 0));
+        List<Integer> counts =
+                paperCounts.map(variable -> toCounts(context.read(variable))).orElse(Collections.nCopies(choices, 0));
         int voters = election.paperVoters().cardinality();
         if (counts.size() != choices
                 || counts.contains(-1)

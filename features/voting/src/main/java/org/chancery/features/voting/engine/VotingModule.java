@@ -19,8 +19,7 @@ import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.conformance.VotingConformance;
 
 /** Connects elections to the engine. */
-public final class VotingModule
-        implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension {
+public final class VotingModule implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension {
 
     private static final List<TaskTemplate> TEMPLATES =
             List.of(CreateElectionTask.TEMPLATE, CollectBallotsTask.TEMPLATE, TallyTask.TEMPLATE);
@@ -53,12 +52,12 @@ public final class VotingModule
     private static Optional<String> findProblem(Connection connection, Pack pack, Task task) {
         return switch (task.template()) {
             case CreateElectionTask create when task.sharded() || task.multiInstance() -> Optional.of("election.once");
-            case CreateElectionTask create when !isRoll(connection, pack, task.process(), create.roll()) ->
-                Optional.of("election.roll");
-            case CollectBallotsTask collect when task.multiInstance() || lacks(pack, CreateElectionTask.class) ->
-                Optional.of("election.step-order");
-            case TallyTask tally when task.multiInstance() || lacks(pack, CollectBallotsTask.class) ->
-                Optional.of("election.step-order");
+            case CreateElectionTask create
+            when !isRoll(connection, pack, task.process(), create.roll()) -> Optional.of("election.roll");
+            case CollectBallotsTask collect
+            when task.multiInstance() || lacks(pack, CreateElectionTask.class) -> Optional.of("election.step-order");
+            case TallyTask tally
+            when task.multiInstance() || lacks(pack, CollectBallotsTask.class) -> Optional.of("election.step-order");
             default -> Optional.empty();
         };
     }

@@ -2,8 +2,8 @@ package org.chancery.features.voting.engine;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.scenario.ScenarioAssertion;
 import org.chancery.engine.scenario.ScenarioDriver;
@@ -19,8 +19,11 @@ import org.chancery.features.voting.board.BulletinBoard.Turnout;
 final class VotingSentences {
 
     static final List<Sentence> ALL = List.of(
-            sentence("the trustees generate the key", "密钥保管人生成密钥", true, (line, driver) -> simulator(driver)
-                    .generateKey()),
+            sentence(
+                    "the trustees generate the key",
+                    "密钥保管人生成密钥",
+                    true,
+                    (line, driver) -> simulator(driver).generateKey()),
             sentence("voter <key> chooses option <number>", "选民 <键> 选择第 <数目> 项", true, VotingSentences::vote),
             sentence("voter <key> votes on paper", "选民 <键> 投纸质票", true, VotingSentences::voteOnPaper),
             sentence("trustees <text> decrypt", "密钥保管人 <文字> 解密", true, VotingSentences::decrypt),
@@ -35,7 +38,8 @@ final class VotingSentences {
 
     private static Sentence sentence(
             String english, String chinese, boolean isAction, BiConsumer<Line, ScenarioDriver> step) {
-        return new Sentence(new SentenceWording(english, chinese), isAction, (line, run) -> step.accept(line, run.driver()));
+        return new Sentence(
+                new SentenceWording(english, chinese), isAction, (line, run) -> step.accept(line, run.driver()));
     }
 
     private static void vote(Line line, ScenarioDriver driver) {
@@ -59,7 +63,8 @@ final class VotingSentences {
                 .toList();
         Election election = election(driver);
         if (election.phase() != ElectionService.Phase.DECRYPTING
-                || seats.stream().anyMatch(seat -> seat > election.terms().trustees().size())) {
+                || seats.stream()
+                        .anyMatch(seat -> seat > election.terms().trustees().size())) {
             throw new EngineException.NotPermitted("election.other-round", Map.of());
         }
         seats.forEach(seat -> simulator(driver).submit(seat, Round.DECRYPTION));
@@ -87,7 +92,10 @@ final class VotingSentences {
     }
 
     private static ElectionSimulator simulator(ScenarioDriver driver) {
-        return new ElectionSimulator(driver.environment(), election(driver).id(), driver.environment().actors());
+        return new ElectionSimulator(
+                driver.environment(),
+                election(driver).id(),
+                driver.environment().actors());
     }
 
     private static Election election(ScenarioDriver driver) {

@@ -31,14 +31,17 @@ class ArchiveVerifierTest {
         assertThat(report.result()).contains(List.of(List.of(1, 1, 0)));
         assertThat(report.ballots()).isEqualTo(3);
         assertThat(report.counted())
-                .containsExactlyInAnyOrder(MessageCodec.fingerprint(YES.text()), MessageCodec.fingerprint(BLANK.text()));
+                .containsExactlyInAnyOrder(
+                        MessageCodec.fingerprint(YES.text()), MessageCodec.fingerprint(BLANK.text()));
     }
 
     @Test
     void changedDroppedAddedOrReorderedBallotFails() {
-        assertRefused(Reason.ENCRYPTED_TALLY, () -> verify(archive(List.of(REPLACED, FIXTURE.ballot(1, 0, 1, 0), YES), 2)));
+        assertRefused(
+                Reason.ENCRYPTED_TALLY, () -> verify(archive(List.of(REPLACED, FIXTURE.ballot(1, 0, 1, 0), YES), 2)));
         assertRefused(Reason.ENCRYPTED_TALLY, () -> verify(archive(List.of(REPLACED, YES), 1)));
-        assertRefused(Reason.ENCRYPTED_TALLY, () -> verify(archive(List.of(BLANK, YES, FIXTURE.ballot(2, 1, 0, 0)), 3)));
+        assertRefused(
+                Reason.ENCRYPTED_TALLY, () -> verify(archive(List.of(BLANK, YES, FIXTURE.ballot(2, 1, 0, 0)), 3)));
         assertRefused(Reason.ENCRYPTED_TALLY, () -> verify(archive(List.of(YES, BLANK, REPLACED), 2)));
         assertRefused(Reason.ENCRYPTED_TALLY, () -> verify(archive(BALLOTS, 3)));
     }
@@ -46,7 +49,9 @@ class ArchiveVerifierTest {
     @Test
     void ballotOfAStrangerAReplayedOneAndAnInvalidOneFail() {
         Ballot stranger = Ballot.create(
-                FIXTURE.election, VoterCredential.derive(ElectionFixture.UUID, Sha256.of("stranger")), List.of(List.of(0, 1, 0)));
+                FIXTURE.election,
+                VoterCredential.derive(ElectionFixture.UUID, Sha256.of("stranger")),
+                List.of(List.of(0, 1, 0)));
 
         assertRefused(Reason.UNKNOWN_CREDENTIAL, () -> verify(archive(List.of(BLANK, YES, stranger), 3)));
         assertRefused(Reason.DUPLICATE, () -> verify(archive(List.of(YES, BLANK, REPLACED, YES), 2)));
@@ -58,17 +63,21 @@ class ArchiveVerifierTest {
     void correctlyDecryptedTallyOfOtherBallotsFails() {
         EncryptedTally single = FIXTURE.tally(List.of(YES));
 
-        assertRefused(Reason.ENCRYPTED_TALLY, () -> verify(FIXTURE.archive(BALLOTS, single, 2, FIXTURE.decrypt(single, 1, 2), 0, 1, 0)));
+        assertRefused(
+                Reason.ENCRYPTED_TALLY,
+                () -> verify(FIXTURE.archive(BALLOTS, single, 2, FIXTURE.decrypt(single, 1, 2), 0, 1, 0)));
     }
 
     @Test
     void falseResultOrDecryptionFails() {
-        PartialDecryption forged =
-                ElectionFixture.forgeDecryption(FIXTURE.trustees.getFirst(), FIXTURE.polynomials, FIXTURE.election, TALLY);
+        PartialDecryption forged = ElectionFixture.forgeDecryption(
+                FIXTURE.trustees.getFirst(), FIXTURE.polynomials, FIXTURE.election, TALLY);
 
         assertRefused(Reason.RESULT, () -> verify(FIXTURE.archive(BALLOTS, TALLY, 2, PARTIALS, 1, 0, 1)));
         for (Map<Integer, PartialDecryption> partials : List.of(
-                Map.of(1, PARTIALS.get(1)), Map.of(1, PARTIALS.get(3), 3, PARTIALS.get(1)), Map.of(1, forged, 3, PARTIALS.get(3)))) {
+                Map.of(1, PARTIALS.get(1)),
+                Map.of(1, PARTIALS.get(3), 3, PARTIALS.get(1)),
+                Map.of(1, forged, 3, PARTIALS.get(3)))) {
             assertRefused(Reason.DECRYPTION, () -> verify(FIXTURE.archive(BALLOTS, TALLY, 2, partials, 1, 1, 0)));
         }
     }
@@ -76,7 +85,9 @@ class ArchiveVerifierTest {
     @Test
     void editedOrTruncatedFileFails() {
         byte[] archive = archive(BALLOTS, 2);
-        byte[] edited = new String(archive, ISO_8859_1).replace("Build it?", "Raze it ?").getBytes(ISO_8859_1);
+        byte[] edited = new String(archive, ISO_8859_1)
+                .replace("Build it?", "Raze it ?")
+                .getBytes(ISO_8859_1);
 
         assertRefused(Reason.EVENT_CHAIN, () -> verify(edited));
         assertRefused(Reason.EVENT_CHAIN, () -> verify(Arrays.copyOf(archive, archive.length - 1024)));

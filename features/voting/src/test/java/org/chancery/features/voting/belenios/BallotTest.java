@@ -28,13 +28,16 @@ class BallotTest {
     @ParameterizedTest
     @CsvSource({"1, 0, 0", "0, 1, 0", "0, 0, 1"})
     void oneOptionOrABlankVoteIsValid(int blank, int yes, int no) {
-        assertThatNoException().isThrownBy(() -> Ballot.parse(FIXTURE.ballot(0, blank, yes, no).text()).verify(ELECTION));
+        assertThatNoException()
+                .isThrownBy(() ->
+                        Ballot.parse(FIXTURE.ballot(0, blank, yes, no).text()).verify(ELECTION));
     }
 
     @ParameterizedTest
     @CsvSource({"0, 1, 1", "0, 0, 0", "1, 1, 0", "0, 2, 0", "0, 2, -1"})
     void anyOtherVoteIsRefused(int blank, int yes, int no) {
-        assertRefused(Reason.BALLOT_PROOF, () -> FIXTURE.ballot(0, blank, yes, no).verify(ELECTION));
+        assertRefused(
+                Reason.BALLOT_PROOF, () -> FIXTURE.ballot(0, blank, yes, no).verify(ELECTION));
     }
 
     @Test
@@ -43,17 +46,23 @@ class BallotTest {
                 ElectionFixture.UUID,
                 "Council",
                 ELECTION.publicKey(),
-                List.of(new Question(List.of("A", "B", "C"), Optional.empty(), 1, 2, "Who?")), 0);
+                List.of(new Question(List.of("A", "B", "C"), Optional.empty(), 1, 2, "Who?")),
+                0);
         VoterCredential voter = FIXTURE.voters.getFirst();
 
         Ballot.create(upToTwo, voter, List.of(List.of(1, 0, 1))).verify(upToTwo);
-        assertRefused(Reason.BALLOT_PROOF, () -> Ballot.create(upToTwo, voter, List.of(List.of(1, 1, 1))).verify(upToTwo));
+        assertRefused(
+                Reason.BALLOT_PROOF,
+                () -> Ballot.create(upToTwo, voter, List.of(List.of(1, 1, 1))).verify(upToTwo));
         assertRefused(Reason.WRONG_ELECTION, () -> BALLOT.verify(upToTwo));
     }
 
     @Test
     void ciphertextsCopiedFromAnotherVoterAreRefused() {
-        assertRefused(Reason.BALLOT_PROOF, () -> Ballot.sign(ELECTION, FIXTURE.voters.get(1), BALLOT.answers()).verify(ELECTION));
+        assertRefused(
+                Reason.BALLOT_PROOF,
+                () -> Ballot.sign(ELECTION, FIXTURE.voters.get(1), BALLOT.answers())
+                        .verify(ELECTION));
     }
 
     @Test
@@ -61,9 +70,11 @@ class BallotTest {
         List<EncryptedAnswer> other = FIXTURE.ballot(0, 0, 0, 1).answers();
 
         for (Optional<Ballot.Signature> signature : List.of(BALLOT.signature(), Optional.<Ballot.Signature>empty())) {
-            assertRefused(Reason.SIGNATURE, () -> new Ballot(
-                            BALLOT.electionUuid(), BALLOT.electionHash(), BALLOT.credential(), other, signature)
-                    .verify(ELECTION));
+            assertRefused(
+                    Reason.SIGNATURE,
+                    () -> new Ballot(
+                                    BALLOT.electionUuid(), BALLOT.electionHash(), BALLOT.credential(), other, signature)
+                            .verify(ELECTION));
         }
     }
 
@@ -85,7 +96,10 @@ class BallotTest {
             EncryptedAnswer tampered =
                     new EncryptedAnswer(choices, answer.individualProofs(), answer.overallProof(), answer.blankProof());
 
-            assertRefused(Reason.NOT_IN_GROUP, () -> Ballot.sign(ELECTION, FIXTURE.voters.getFirst(), List.of(tampered)).verify(ELECTION));
+            assertRefused(
+                    Reason.NOT_IN_GROUP,
+                    () -> Ballot.sign(ELECTION, FIXTURE.voters.getFirst(), List.of(tampered))
+                            .verify(ELECTION));
         }
     }
 
@@ -94,7 +108,10 @@ class BallotTest {
         BigInteger response = BALLOT.signature().orElseThrow().proof().response();
         String text = BALLOT.text();
 
-        assertRefused(Reason.SIGNATURE, () -> Ballot.parse(text.replace("\"" + response, "\"" + response.add(Q))).verify(ELECTION));
+        assertRefused(
+                Reason.SIGNATURE,
+                () -> Ballot.parse(text.replace("\"" + response, "\"" + response.add(Q)))
+                        .verify(ELECTION));
         assertRefused(Reason.MALFORMED, () -> Ballot.parse(text.replace("\"" + response, "\"0" + response)));
         assertRefused(Reason.MALFORMED, () -> Ballot.parse(text + " "));
         assertRefused(Reason.MALFORMED, () -> Ballot.parse("{\"extra\":1," + text.substring(1)));

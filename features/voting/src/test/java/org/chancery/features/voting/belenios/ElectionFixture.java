@@ -28,23 +28,36 @@ public final class ElectionFixture {
     public final List<Polynomial> polynomials;
     public final KeyCeremony ceremony;
     public final ElectionParameters election;
-    public final List<VoterCredential> voters =
-            IntStream.range(0, 4).mapToObj(voter -> VoterCredential.derive(UUID, Sha256.of("voter " + voter))).toList();
+    public final List<VoterCredential> voters = IntStream.range(0, 4)
+            .mapToObj(voter -> VoterCredential.derive(UUID, Sha256.of("voter " + voter)))
+            .toList();
 
     public ElectionFixture(int threshold, int size) {
         trustees = IntStream.rangeClosed(1, size)
                 .mapToObj(seat -> new SimulatedTrustee("seed " + seat, Context.of(size, threshold, seat)))
                 .toList();
-        List<SignedMessage> certs = trustees.stream().map(SimulatedTrustee::certificate).toList();
-        polynomials = trustees.stream().map(trustee -> trustee.polynomial(certs)).toList();
+        List<SignedMessage> certs =
+                trustees.stream().map(SimulatedTrustee::certificate).toList();
+        polynomials =
+                trustees.stream().map(trustee -> trustee.polynomial(certs)).toList();
         ceremony = KeyCeremony.of(
-                threshold, certs, polynomials, trustees.stream().map(trustee -> trustee.publicKey(polynomials)).toList());
+                threshold,
+                certs,
+                polynomials,
+                trustees.stream().map(trustee -> trustee.publicKey(polynomials)).toList());
         election = ElectionParameters.create(
-                UUID, "口袋公园", ceremony.publicKey(), List.of(Question.singleChoice("Build it?", List.of("Yes", "No"))), 0);
+                UUID,
+                "口袋公园",
+                ceremony.publicKey(),
+                List.of(Question.singleChoice("Build it?", List.of("Yes", "No"))),
+                0);
     }
 
     public static void assertRefused(Reason reason, ThrowingCallable check) {
-        assertThatThrownBy(check).isInstanceOf(ProtocolException.class).extracting("reason").isEqualTo(reason);
+        assertThatThrownBy(check)
+                .isInstanceOf(ProtocolException.class)
+                .extracting("reason")
+                .isEqualTo(reason);
     }
 
     public Ballot ballot(int voter, Integer... values) {
@@ -52,22 +65,30 @@ public final class ElectionFixture {
     }
 
     public String credentials() {
-        return MessageCodec.write(voters.stream().map(VoterCredential::publicKey).toList());
+        return MessageCodec.write(
+                voters.stream().map(VoterCredential::publicKey).toList());
     }
 
     public EncryptedTally tally(List<Ballot> ballots) {
-        return ballots.stream().map(Ballot::choices).reduce(EncryptedTally.empty(election), EncryptedTally::plus, (a, b) -> a);
+        return ballots.stream()
+                .map(Ballot::choices)
+                .reduce(EncryptedTally.empty(election), EncryptedTally::plus, (a, b) -> a);
     }
 
     public Map<Integer, PartialDecryption> decrypt(EncryptedTally tally, int... seats) {
         Map<Integer, PartialDecryption> partials = new TreeMap<>();
-        IntStream.of(seats).forEach(seat -> partials.put(seat, trustees.get(seat - 1).decrypt(polynomials, election, tally)));
+        IntStream.of(seats)
+                .forEach(seat -> partials.put(seat, trustees.get(seat - 1).decrypt(polynomials, election, tally)));
         return partials;
     }
 
     /** Writes whatever it is given, with a correct chain of events. */
     byte[] archive(
-            List<Ballot> ballots, EncryptedTally tally, int counted, Map<Integer, PartialDecryption> partials, Integer... counts) {
+            List<Ballot> ballots,
+            EncryptedTally tally,
+            int counted,
+            Map<Integer, PartialDecryption> partials,
+            Integer... counts) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ArchiveWriter archive = new ArchiveWriter(bytes, 1_800_000_000);
         archive.addSetup(election.text(), ElectionTrustees.toJson(ceremony), credentials());
@@ -88,10 +109,13 @@ public final class ElectionFixture {
         BigInteger share = trustee.share(polynomials);
         String prefix = "decrypt|" + election.fingerprint() + "|" + ElectionGroup.power(G, share) + "|";
         BigInteger nonce = ElectionGroup.randomExponent();
-        Proof proof = Proof.answer(ElectionGroup.hashToExponent(prefix + ElectionGroup.power(G, nonce) + "," + G), nonce, share);
+        Proof proof = Proof.answer(
+                ElectionGroup.hashToExponent(prefix + ElectionGroup.power(G, nonce) + "," + G), nonce, share);
         return new PartialDecryption(
                 tally.map((question, choice) -> ElectionGroup.power(
-                        ElectionGroup.divide(G, ElectionGroup.power(tally.get(question, choice).alpha(), proof.response())),
+                        ElectionGroup.divide(
+                                G,
+                                ElectionGroup.power(tally.get(question, choice).alpha(), proof.response())),
                         proof.challenge().modInverse(Q))),
                 tally.map((question, choice) -> proof));
     }

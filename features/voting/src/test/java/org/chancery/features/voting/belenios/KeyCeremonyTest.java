@@ -27,20 +27,22 @@ class KeyCeremonyTest {
     private static final ElectionTrustees TRUSTEES = ElectionTrustees.parseAndVerify(ElectionTrustees.toJson(CEREMONY));
     private static final EncryptedTally TALLY =
             FIXTURE.tally(List.of(FIXTURE.ballot(0, 0, 1, 0), FIXTURE.ballot(1, 0, 1, 0), FIXTURE.ballot(2, 1, 0, 0)));
-    private static final Map<Integer, PartialDecryption> PARTIALS = FIXTURE.decrypt(TALLY, IntStream.rangeClosed(1, 9).toArray());
+    private static final Map<Integer, PartialDecryption> PARTIALS =
+            FIXTURE.decrypt(TALLY, IntStream.rangeClosed(1, 9).toArray());
 
     @Test
     void anyFiveTrusteesDecrypt() {
         assertThat(subsets(5))
                 .hasSize(126)
-                .allSatisfy(five -> assertThat(TRUSTEES.decrypt(TALLY, five, 3).orElseThrow().counts())
+                .allSatisfy(five -> assertThat(
+                                TRUSTEES.decrypt(TALLY, five, 3).orElseThrow().counts())
                         .containsExactly(List.of(1, 2, 0)));
     }
 
     @Test
     void noFourTrusteesDecryptEvenIfTheyIgnoreTheThreshold() {
-        ElectionTrustees cheating = ElectionTrustees.of(
-                new KeyCeremony(4, CEREMONY.certs(), CEREMONY.coefexps(), CEREMONY.signatures(), CEREMONY.verificationKeys()));
+        ElectionTrustees cheating = ElectionTrustees.of(new KeyCeremony(
+                4, CEREMONY.certs(), CEREMONY.coefexps(), CEREMONY.signatures(), CEREMONY.verificationKeys()));
 
         assertThat(subsets(4)).hasSize(126).allSatisfy(four -> {
             assertThat(TRUSTEES.decrypt(TALLY, four, 3)).isEmpty();
@@ -72,12 +74,14 @@ class KeyCeremonyTest {
     void confirmationsCannotBeStrippedFromTheTranscript() {
         assertRefused(
                 Reason.KEY_CEREMONY,
-                new KeyCeremony(5, CEREMONY.certs(), CEREMONY.coefexps(), Optional.empty(), CEREMONY.verificationKeys())::verify);
+                new KeyCeremony(5, CEREMONY.certs(), CEREMONY.coefexps(), Optional.empty(), CEREMONY.verificationKeys())
+                        ::verify);
     }
 
     @Test
     void trusteeCannotAddTextToWhatIsPublished() {
-        SignedMessage padded = FIRST.sign("{\"padding\":\"😀\"," + FIRST.certificate().message().substring(1));
+        SignedMessage padded = FIRST.sign(
+                "{\"padding\":\"😀\"," + FIRST.certificate().message().substring(1));
 
         assertRefused(Reason.MALFORMED, () -> KeyCeremony.verifyCertificate(padded, FIRST.context()));
     }
@@ -88,10 +92,16 @@ class KeyCeremonyTest {
         TrusteeKey key = CEREMONY.verificationKeys().getFirst();
         TrusteeKey second = CEREMONY.verificationKeys().get(1);
 
-        assertRefused(Reason.SIGNATURE, () -> CEREMONY.verifyKey(1, new TrusteeKey(key.pok(), key.publicKey(), Optional.empty())));
-        assertRefused(Reason.SIGNATURE, () -> CEREMONY.verifyKey(1, new TrusteeKey(key.pok(), key.publicKey(), second.signature())));
+        assertRefused(
+                Reason.SIGNATURE,
+                () -> CEREMONY.verifyKey(1, new TrusteeKey(key.pok(), key.publicKey(), Optional.empty())));
+        assertRefused(
+                Reason.SIGNATURE,
+                () -> CEREMONY.verifyKey(1, new TrusteeKey(key.pok(), key.publicKey(), second.signature())));
         assertRefused(Reason.KEY_CEREMONY, () -> CEREMONY.verifyKey(1, second));
-        assertRefused(Reason.KEY_CEREMONY, () -> CEREMONY.verifyKey(1, new TrusteeKey(second.pok(), key.publicKey(), key.signature())));
+        assertRefused(
+                Reason.KEY_CEREMONY,
+                () -> CEREMONY.verifyKey(1, new TrusteeKey(second.pok(), key.publicKey(), key.signature())));
     }
 
     /** 3.3 */
@@ -99,14 +109,15 @@ class KeyCeremonyTest {
     void keysCoefficientsAndFactorsOutsideTheGroupAreRefused() {
         Certificate own = Certificate.of(CEREMONY.certs().getFirst());
         for (BigInteger key : List.of(P.subtract(own.encryption()), BigInteger.ONE)) {
-            SignedMessage certificate =
-                    FIRST.sign(MessageCodec.write(new Certificate(own.context(), own.verification(), key, own.commitment())));
+            SignedMessage certificate = FIRST.sign(
+                    MessageCodec.write(new Certificate(own.context(), own.verification(), key, own.commitment())));
             assertRefused(Reason.NOT_IN_GROUP, () -> KeyCeremony.verifyCertificate(certificate, FIRST.context()));
             assertRefused(Reason.NOT_IN_GROUP, () -> CEREMONY.verifyPolynomial(1, withFirstCoefficient(key)));
         }
         PartialDecryption partial = PARTIALS.get(1);
         PartialDecryption negated = new PartialDecryption(
-                TALLY.map((question, choice) -> P.subtract(partial.decryptionFactors().get(question).get(choice))),
+                TALLY.map((question, choice) ->
+                        P.subtract(partial.decryptionFactors().get(question).get(choice))),
                 partial.decryptionProofs());
 
         assertRefused(Reason.NOT_IN_GROUP, () -> negated.verify(FIXTURE.election, TALLY, TRUSTEES.keyOf(1)));
@@ -141,7 +152,8 @@ class KeyCeremonyTest {
     }
 
     private static Polynomial withFirstCoefficient(BigInteger element) {
-        List<BigInteger> coefexps = new ArrayList<>(Coefficients.of(CEREMONY.coefexps().getFirst()));
+        List<BigInteger> coefexps =
+                new ArrayList<>(Coefficients.of(CEREMONY.coefexps().getFirst()));
         coefexps.set(0, element);
         return new Polynomial(
                 FIXTURE.polynomials.getFirst().secrets(),

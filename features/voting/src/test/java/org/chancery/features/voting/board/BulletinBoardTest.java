@@ -31,8 +31,8 @@ class BulletinBoardTest {
             BoardEntry.ofSetup(FIXTURE.election, ElectionTrustees.toJson(FIXTURE.ceremony), FIXTURE.credentials(), 1);
 
     private final List<String> lines = new ArrayList<>();
-    private final BoardLog log =
-            (from, to, reader) -> LongStream.range(from, to).forEach(index -> reader.accept(lines.get((int) index), index));
+    private final BoardLog log = (from, to, reader) ->
+            LongStream.range(from, to).forEach(index -> reader.accept(lines.get((int) index), index));
     private final BulletinBoard board = new BulletinBoard(UUID, 0);
 
     @Test
@@ -57,7 +57,8 @@ class BulletinBoardTest {
         assertThat(board.turnout()).isEqualTo(new Turnout(4, 3, 2, 1, 1, 1));
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         board.writeArchive(log, archive);
-        assertThat(ArchiveVerifier.verify(new ByteArrayInputStream(archive.toByteArray())).tally())
+        assertThat(ArchiveVerifier.verify(new ByteArrayInputStream(archive.toByteArray()))
+                        .tally())
                 .contains(FIXTURE.tally(List.of(last)));
     }
 
@@ -97,7 +98,8 @@ class BulletinBoardTest {
     private void close(int paperVoter, List<Integer> paperCounts) {
         BitSet onPaper = new BitSet();
         onPaper.set(paperVoter);
-        append(BoardEntry.of(UUID, Type.CLOSE, new Close(Close.encode(onPaper), paperCounts, board.computeTally(log, onPaper))));
+        append(BoardEntry.of(
+                UUID, Type.CLOSE, new Close(Close.encode(onPaper), paperCounts, board.computeTally(log, onPaper))));
     }
 
     private void append(BoardEntry entry) {

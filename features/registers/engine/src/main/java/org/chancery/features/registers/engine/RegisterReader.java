@@ -45,7 +45,9 @@ public record RegisterReader(Connection connection) {
     public List<String> listReferences(String register, LocalDate validOn, SubjectKeyStore keys) {
         EntryKeys entryKeys = entryKeys(register, keys);
         return new EntryRepository(connection, register)
-                .listKeys(validOn).stream().filter(reference -> !entryKeys.isErased(reference)).toList();
+                .listKeys(validOn).stream()
+                        .filter(reference -> !entryKeys.isErased(reference))
+                        .toList();
     }
 
     /** Returns the {@linkplain #listReferences pseudonym} of each key, whether or not the register has an entry for it. */
