@@ -392,13 +392,14 @@ class ScreensIT {
         Page page = openPage("officer", language);
         page.navigate("erasures?case=" + openCase.number());
         Locator persons = page.locator(".erasure-persons");
+        Locator reason = persons.locator("select:not(.legal-hold select)");
         persons.locator("td .action").first().click();
-        persons.locator("select").waitFor();
+        reason.waitFor();
         assertThat(page.locator(".erasures > .search-bar")).hasCount(1); // no city, no households
         screens.check(page, "erasures-held", language);
         page.navigate("erasures?case=" + refused.number());
         persons.locator("td .action").first().click();
-        persons.locator("select").selectOption("CONSENT_WITHDRAWN");
+        reason.selectOption("CONSENT_WITHDRAWN");
         persons.locator(".search-bar .primary").click();
         page.locator(".erasure-decision .holding .plain").waitFor();
         screens.check(page, "erasures-requested", language);
