@@ -152,10 +152,7 @@ public final class VotingNode {
     /** @param paperVoters they all vote yes on paper */
     private void tally(List<Integer> paperVoters) throws IOException, InterruptedException {
         Timing.await(
-                "the close",
-                TIMEOUT,
-                100,
-                () -> !engine.tasks().inbox(CLERK, "").isEmpty());
+                "the close", TIMEOUT, 100, () -> !engine.tasks().inbox(CLERK).isEmpty());
         elections()
                 .recordPaperVoters(
                         CLERK,
@@ -176,8 +173,7 @@ public final class VotingNode {
     }
 
     private void complete(Actor clerk, Map<String, Object> form) {
-        engine.tasks()
-                .complete(clerk, engine.tasks().inbox(clerk, "").getFirst().id(), form);
+        engine.tasks().complete(clerk, engine.tasks().inbox(clerk).getFirst().id(), form);
     }
 
     private ElectionService elections() {
