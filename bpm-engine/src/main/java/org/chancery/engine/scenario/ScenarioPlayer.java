@@ -23,8 +23,9 @@ public record ScenarioPlayer(EngineServices services, ProcessEngine engine, Ledg
     private static final Duration STEP_POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(20);
 
-    /** The second code occurs if the step opens while the driver is looking for it. */
-    private static final Set<String> STEP_UNAVAILABLE = Set.of("scenario.not-open", "scenario.not-assignee");
+    /** The second code occurs if the step opens while the driver is looking for it, the third until a case opens. */
+    private static final Set<String> STEP_UNAVAILABLE =
+            Set.of("scenario.not-open", "scenario.not-assignee", "scenario.none-opened");
 
     private static final Set<SentenceSyntax> CLOCK_CHANGES =
             Set.of(ScenarioSentence.TIME, ScenarioSentence.DAYS, ScenarioSentence.HOURS, ScenarioSentence.MINUTES);

@@ -18,6 +18,7 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.features.registers.RegisterLoadService;
@@ -40,6 +41,9 @@ record CommunityVote(Engine engine, String number, String id) {
     static final Actor CLERK = ScenarioActors.named("civil");
     static final Duration PERIOD = Duration.ofMinutes(10);
     static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** A busy machine can lose its quorum for a moment. */
+    private static final RetryingClient CLIENT = new RetryingClient(PATIENCE);
 
     /** What {@code chancery verify election} has returned and printed. */
     record Verdict(int exitCode, String output) {}
@@ -82,16 +86,13 @@ record CommunityVote(Engine engine, String number, String id) {
     }
 
     static CommunityVote begin(Engine engine) {
-        String number = engine.cases()
-                .start(
-                        ScenarioActors.APPLICANT,
-                        "e-voting",
-                        Map.of(
-                                "contactName", "马示例",
-                                "voteName", "示范社区口袋公园 <b>2027</b>",
-                                "question", "是否同意将示范路旧车棚改建为口袋公园？ Should the old bicycle shed become a park?",
-                                "votingPeriod", "PT10M"),
-                        UUID.randomUUID().toString());
+        Map<String, Object> form = Map.of(
+                "contactName", "马示例",
+                "voteName", "示范社区口袋公园 <b>2027</b>",
+                "question", "是否同意将示范路旧车棚改建为口袋公园？ Should the old bicycle shed become a park?",
+                "votingPeriod", "PT10M");
+        String key = UUID.randomUUID().toString();
+        String number = CLIENT.call(() -> engine.cases().start(ScenarioActors.APPLICANT, "e-voting", form, key));
         complete(engine, CLERK, number, Map.of("examination", "accept"));
         return new CommunityVote(
                 engine,
@@ -146,7 +147,7 @@ record CommunityVote(Engine engine, String number, String id) {
                 .until(() -> engine.tasks().inbox(clerk, number), tasks -> !tasks.isEmpty())
                 .getFirst()
                 .id();
-        engine.tasks().complete(clerk, task, form);
+        CLIENT.complete(engine.tasks(), clerk, task, form);
     }
 
     static Verdict verify(Object... arguments) {

@@ -210,9 +210,10 @@ class BulletinBoardController implements PortalModule {
             section.appendChildren(List.of(
                     paragraph(page.t("board.verify.text")),
                     element(
-                            "p",
-                            "election-code",
-                            "chancery verify election %s.board --policy log.policy".formatted(election.id())),
+                                    "p",
+                                    "election-code",
+                                    "chancery verify election %s.board --policy log.policy".formatted(election.id()))
+                            .attr("translate", "no"),
                     element(
                             "ul",
                             "",
