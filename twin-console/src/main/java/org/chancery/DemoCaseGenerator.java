@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,7 +52,10 @@ class DemoCaseGenerator {
     /** The demo's founder files one run in this many. Invented applicants without an account file the others. */
     private static final int RUNS_PER_FOUNDER_RUN = 25;
 
-    /** One run in this many stops part-way, which leaves a case open. */
+    /**
+     * One run in this many stops part-way, which leaves a case open. A scenario's first run never does, because its last
+     * lines may be the only ones that use a service.
+     */
     private static final int RUNS_PER_UNFINISHED_RUN = 3;
 
     /**
@@ -139,15 +143,17 @@ class DemoCaseGenerator {
                 engine, ((EngineNode) shards.engine(ShardRegistry.MAIN)).processEngine(), engine.ledger(), clock);
         LOG.info("Creating example cases in the background. Start with --empty to leave them out.");
         Map<String, Integer> played = new HashMap<>();
+        Set<String> scenarios = new HashSet<>();
         for (int number = 1; number <= runs.size() && awaitWritable(); number++) {
             progress.set(number, runs.size());
             Run run = runs.get(number - 1);
+            boolean repeated = !scenarios.add(run.service() + "/" + run.scenario());
             play(
                     player,
                     run,
                     played.merge(run.service(), 1, Integer::sum),
                     number % RUNS_PER_FOUNDER_RUN == 1,
-                    number % RUNS_PER_UNFINISHED_RUN == 0 ? random.nextDouble(0.9) : 1);
+                    repeated && number % RUNS_PER_UNFINISHED_RUN == 0 ? random.nextDouble(0.9) : 1);
         }
         LOG.info("Finished creating example cases.");
     }
