@@ -98,7 +98,11 @@ public interface AccountService {
     @Permission(Permission.Check.OBJECT)
     void revokeToken(Actor actor, String personId, String name);
 
-    /** Records that a clerk has checked a citizen's identity document. */
+    /**
+     * Records that a clerk has checked a citizen's identity document.
+     *
+     * @throws EngineException.InvalidInput if another account is verified with this number
+     */
     @Command("accounts.verify-identity")
     @Permission(roles = Role.CLERK)
     void verifyIdentity(Actor clerk, String username, String identifier);

@@ -220,6 +220,22 @@ class AccountServiceTest {
     }
 
     @Test
+    void identityNumberBelongsToOneAccount() {
+        accounts.register("owner@example.org", "Owner", "hash");
+        accounts.register("impostor@example.org", "Impostor", "hash");
+        create("desk", CLERK);
+        Actor clerk = find("desk").actor();
+        accounts.verifyIdentity(clerk, "owner@example.org", "65010219900307003X");
+        accounts.verifyIdentity(clerk, "owner@example.org", "65010219900307003X");
+
+        for (String number : List.of("65010219900307003X", "65010219900307003x")) {
+            assertRefused(
+                    () -> accounts.verifyIdentity(clerk, "impostor@example.org", number), "user.identifier-taken");
+        }
+        assertThat(find("impostor@example.org").profile().verifiedIdentifier()).isEmpty();
+    }
+
+    @Test
     void accountIsEncryptedRebuildableAndErasable() throws Exception {
         accounts.register("amina@example.org", "Amina Tursun", "secret-hash");
         create("counter", CLERK);

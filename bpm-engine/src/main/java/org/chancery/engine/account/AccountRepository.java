@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -97,14 +98,19 @@ final class AccountRepository {
     }
 
     Optional<UserAccount> findByIdentifier(Connection connection, String identifier) {
-        return findByAlias(connection, "identifier " + identifier);
+        return findByAlias(connection, identifierAlias(identifier));
+    }
+
+    /** Ignores case, because registers take a check character "x" for "X". */
+    private static String identifierAlias(String identifier) {
+        return "identifier " + identifier.toUpperCase(Locale.ROOT);
     }
 
     private static List<String> aliases(UserAccount account) {
         return Stream.of(
                         "user " + account.username(),
                         "subject " + account.access().providerSubject(),
-                        "identifier " + account.profile().verifiedIdentifier())
+                        identifierAlias(account.profile().verifiedIdentifier()))
                 .filter(alias -> !alias.endsWith(" "))
                 .toList();
     }

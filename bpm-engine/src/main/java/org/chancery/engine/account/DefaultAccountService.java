@@ -212,6 +212,11 @@ public final class DefaultAccountService implements AccountService {
         update(clerk, personIdOf(username), "verify-identity", account -> {
             AccountValidator.require(account.access().isCitizen(), "username", "user.unknown");
             permit(!account.profile().names().isEmpty(), "person.erased");
+            AccountValidator.require(
+                    findByIdentifier(identifier).stream()
+                            .allMatch(owner -> owner.personId().equals(account.personId())),
+                    "identifier",
+                    "user.identifier-taken");
             return account.with(new Profile(account.profile().names(), AssuranceLevel.HIGH, identifier));
         });
     }
