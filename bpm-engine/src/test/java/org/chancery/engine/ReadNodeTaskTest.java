@@ -118,6 +118,7 @@ class ReadNodeTaskTest {
             clock.set(Instant.parse("2026-07-06T04:00:00Z"));
             ledger.witnesses(new Witnesses(List.of(
                     witness("test/witness-1", "built-in+1", true, "", 2),
+                    witness("test/witness-9", "disguised+1", false, "", 0),
                     witness("court", "court+1", true, "", 0),
                     witness("new", "new+1", false, "", 0),
                     witness("down", "down+1", true, "unreachable", 0),
@@ -128,7 +129,7 @@ class ReadNodeTaskTest {
             assertThat(facts)
                     .containsEntry("nodes", List.of("voter-1", "voter-4"))
                     .containsEntry("votingNodes", List.of("voter-1 ab"))
-                    .containsEntry("witnesses", List.of("court+1", "new+1", "down+1", "broken"))
+                    .containsEntry("witnesses", List.of("disguised+1", "court+1", "new+1", "down+1", "broken"))
                     .containsEntry("cosigningWitnesses", List.of("court+1"));
             assertThat(texts(facts, "failingWitnesses", "splitViews", "logKeySince", "groupKeySince"))
                     .containsExactly("2", "2", "2026-03-02", "2026-05-04");

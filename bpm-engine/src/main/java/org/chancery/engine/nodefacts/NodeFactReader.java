@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.chancery.engine.NodeWorkload;
 import org.chancery.engine.cases.ServiceTaskContext;
 import org.chancery.engine.gate.OfficeZone;
@@ -66,12 +68,18 @@ final class NodeFactReader {
 
     /** Returns their keys, or the name of an entry whose key cannot be read. */
     List<String> externalWitnesses(Predicate<WitnessStatus> filter) {
-        String builtIn = ledger.status().origin() + "/witness-";
         return ledger.witnesses().status().stream()
-                .filter(witness -> !witness.name().startsWith(builtIn))
+                .filter(witness -> !isBuiltIn(witness.name()))
                 .filter(filter)
                 .map(witness -> witness.verifierKey().isEmpty() ? witness.name() : witness.verifierKey())
                 .toList();
+    }
+
+    /** In a cluster, only a listed node has a built-in witness, so that no other can hide behind such a name. */
+    private boolean isBuiltIn(String witness) {
+        Matcher name = Pattern.compile(Pattern.quote(ledger.status().origin()) + "/witness-(\\d+)")
+                .matcher(witness);
+        return name.matches() && (ledger.messaging().isEmpty() || nodes().contains("voter-" + name.group(1)));
     }
 
     List<String> cosigningWitnesses() {

@@ -18,7 +18,7 @@ import org.chancery.engine.scenario.SentenceWording;
 import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
 
-/** Provides {@code ${readNode}}, and the scenario sentence that sets what it reads in a sandbox. */
+/** Provides {@code ${readGroups}}, {@code ${readNode}} and the scenario sentence that sets a sandbox's node facts. */
 public final class NodeFactsModule implements ServiceExtension, TemplateExtension, ScenarioExtension {
 
     private static final List<Sentence> SENTENCES =
@@ -39,7 +39,7 @@ public final class NodeFactsModule implements ServiceExtension, TemplateExtensio
 
     @Override
     public List<TaskTemplate> taskTemplates() {
-        return List.of(ReadNodeTask.TEMPLATE);
+        return List.of(ReadGroupsTask.TEMPLATE, ReadNodeTask.TEMPLATE);
     }
 
     @Override

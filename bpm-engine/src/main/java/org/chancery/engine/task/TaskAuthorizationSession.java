@@ -6,11 +6,13 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.chancery.engine.Actor;
 import org.chancery.engine.gate.InterventionGuard;
 import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.TransactionRunner;
 import org.chancery.engine.persistence.WorkScope;
 import org.chancery.engine.shard.ShardContext;
@@ -34,6 +36,9 @@ public final class TaskAuthorizationSession implements InterventionGuard {
 
     /** Ids of the executions on whose external task a worker reports. */
     final Set<String> reported = new HashSet<>();
+
+    /** The absent person for whom the actor completed the latest task. */
+    Optional<String> represented = Optional.empty();
 
     private TaskAuthorizationSession(ShardContext shard, InstantSource clock) {
         this.shard = shard;
@@ -73,6 +78,18 @@ public final class TaskAuthorizationSession implements InterventionGuard {
         return shard.isMain()
                 ? query.apply(connection)
                 : shard.replicas().main().read(query);
+    }
+
+    /** Returns the absent person's account, if a substitute completed the current command's latest task. */
+    public static Optional<Actor> findRepresentedAccount() {
+        return current()
+                .represented
+                .map(person -> queryOrganisation(
+                        connection(),
+                        main -> new StaffRepository(main)
+                                .find(person)
+                                .orElseThrow()
+                                .account()));
     }
 
     Instant now() {

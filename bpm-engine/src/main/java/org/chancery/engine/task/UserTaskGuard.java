@@ -62,6 +62,8 @@ final class UserTaskGuard implements TaskListener {
         }
         new SeparationOfDutiesCheck(task.getExecution())
                 .onStepCompleted(task.getTaskDefinitionKey(), actor.personId(), workScope.personId());
+        TaskAuthorizationSession.current().represented =
+                Optional.of(workScope.personId()).filter(person -> !person.equals(actor.personId()));
         CorrectionNoticeGuard.onTaskCompleted(task.getExecution(), task.getTaskDefinitionKey());
     }
 

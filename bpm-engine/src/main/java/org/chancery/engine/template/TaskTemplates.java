@@ -16,8 +16,7 @@ public final class TaskTemplates {
                             SetStatusTask.TEMPLATE,
                             StartClockTask.TEMPLATE,
                             SetDeadlineTask.TEMPLATE,
-                            ReadDateTask.TEMPLATE,
-                            ReadGroupsTask.TEMPLATE),
+                            ReadDateTask.TEMPLATE),
                     EngineModules.implementing(TemplateExtension.class).stream()
                             .flatMap(module -> module.taskTemplates().stream()))
             .toList();

@@ -8,11 +8,15 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.OrganisationService;
+import org.chancery.engine.OrganisationService.SubstitutionTerms;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.UserTaskService;
@@ -23,6 +27,7 @@ import org.chancery.engine.scenario.ScenarioActors;
 import org.chancery.features.registers.engine.RegisterSentences;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.LegalClock;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the scenarios of {@code chain-governance} cannot: an empty register, the demo's roster and a real node. */
@@ -35,35 +40,71 @@ class GovernancePackTest {
     private static final Actor SECOND = ScenarioActors.named("council+council-tax");
     private static final Map<String, Object> VOTE = Map.of("choice", "for");
 
+    private final ServiceBundle pack = ShippedPacks.bundle(ShippedPacks.files("chain-governance"), LegalClock.china());
+    private final Actor proposer = PermitFixture.newApplicant();
+
+    @AutoClose
+    private final Engine engine = EngineNode.start(
+            new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(pack), Map.of(), false),
+            new InMemoryLedger(),
+            new InMemorySubjectKeyStore());
+
     @Test
     void motionNeedsARosterOneVoteEachAndARealChange() {
-        ServiceBundle pack = ShippedPacks.bundle(ShippedPacks.files("chain-governance"), LegalClock.china());
-        EngineConfig config =
-                new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(pack), Map.of(), false);
-        try (Engine engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore())) {
-            assertThat(task(engine, SECRETARY, propose(engine, "court")).element())
-                    .isEqualTo("explain");
+        assertThat(task(SECRETARY, propose("court")).element()).isEqualTo("explain");
 
-            String demoRoster = ShippedPacks.withDemoData(pack).demoData().get("consortium.csv");
-            String participants = demoRoster
-                    .substring(demoRoster.indexOf('['), demoRoster.lastIndexOf(']') + 1)
-                    .replace("\"\"", "\"");
-            RegisterSentences.load(engine, "consortium", Map.of("roster", "CURRENT", "participants", participants));
-            String number = propose(engine, "land");
-            complete(engine, FIRST, number, VOTE);
-            String nextVote = task(engine, SECOND, number).id();
-            assertThatThrownBy(() -> engine.tasks().complete(FIRST, nextVote, VOTE))
-                    .isInstanceOfSatisfying(
-                            EngineException.NotPermitted.class,
-                            refusal -> assertThat(refusal.code()).isEqualTo("task.four-eyes"));
-            complete(engine, SECOND, number, VOTE);
+        loadDemoRoster();
+        String number = propose("land");
+        complete(FIRST, number, VOTE);
+        String nextVote = task(SECOND, number).id();
+        assertRefused("task.four-eyes", () -> engine.tasks().complete(FIRST, nextVote, VOTE));
+        assertRefused("case.withdrawal-has-effect", () -> engine.cases().withdraw(proposer, number));
+        complete(SECOND, number, VOTE);
 
-            complete(engine, OPERATIONS, number, Map.of());
-            assertThat(task(engine, OPERATIONS, number).element()).isEqualTo("connect");
-        }
+        complete(OPERATIONS, number, Map.of());
+        assertThat(task(OPERATIONS, number).element()).isEqualTo("connect");
     }
 
-    private static String propose(Engine engine, String organisation) {
+    @Test
+    void substituteVotesForTheAbsentDelegatesMember() {
+        Actor substitute = ScenarioActors.named("council#2");
+        OrganisationService organisation = engine.service(OrganisationService.class);
+        organisation.enrol(List.of(SECOND, substitute));
+        organisation.createSubstitution(
+                SECOND,
+                new SubstitutionTerms(
+                        SECOND.personId(),
+                        substitute.personId(),
+                        CLOCK.instant(),
+                        CLOCK.instant().plusSeconds(3600),
+                        Set.of()));
+        loadDemoRoster();
+        String number = propose("land");
+        complete(FIRST, number, VOTE);
+        engine.tasks().claim(SECOND, task(SECOND, number).id());
+
+        complete(substitute, number, VOTE);
+
+        assertThat(engine.tasks().inbox(OPERATIONS, number))
+                .as("the task after a carried motion")
+                .hasSize(1);
+    }
+
+    private void loadDemoRoster() {
+        String roster = ShippedPacks.withDemoData(pack).demoData().get("consortium.csv");
+        String participants = roster.substring(roster.indexOf('['), roster.lastIndexOf(']') + 1)
+                .replace("\"\"", "\"");
+        RegisterSentences.load(engine, "consortium", Map.of("roster", "CURRENT", "participants", participants));
+    }
+
+    private static void assertRefused(String code, ThrowingCallable action) {
+        assertThatThrownBy(action)
+                .isInstanceOfSatisfying(
+                        EngineException.NotPermitted.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(code));
+    }
+
+    private String propose(String organisation) {
         Map<String, Object> motion = Map.of(
                 "contactName", "马示例",
                 "motion", "admit-member",
@@ -73,20 +114,16 @@ class GovernancePackTest {
                 "fingerprint", "ab".repeat(32),
                 "justification", "申请加入");
         String number = engine.cases()
-                .start(
-                        PermitFixture.newApplicant(),
-                        "chain-governance",
-                        motion,
-                        UUID.randomUUID().toString());
-        complete(engine, SECRETARY, number, Map.of("examination", "accept"));
+                .start(proposer, "chain-governance", motion, UUID.randomUUID().toString());
+        complete(SECRETARY, number, Map.of("examination", "accept"));
         return number;
     }
 
-    private static UserTaskService.Task task(Engine engine, Actor clerk, String number) {
+    private UserTaskService.Task task(Actor clerk, String number) {
         return engine.tasks().inbox(clerk, number).getFirst();
     }
 
-    private static void complete(Engine engine, Actor clerk, String number, Map<String, Object> values) {
-        engine.tasks().complete(clerk, task(engine, clerk, number).id(), values);
+    private void complete(Actor clerk, String number, Map<String, Object> values) {
+        engine.tasks().complete(clerk, task(clerk, number).id(), values);
     }
 }

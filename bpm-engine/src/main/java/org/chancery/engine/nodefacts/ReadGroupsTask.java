@@ -1,4 +1,4 @@
-package org.chancery.engine.template;
+package org.chancery.engine.nodefacts;
 
 import java.util.List;
 import java.util.Map;
@@ -8,10 +8,15 @@ import org.chancery.engine.TemplateDescriptor.Property;
 import org.chancery.engine.expression.StaticType;
 import org.chancery.engine.identity.ActorContext;
 import org.chancery.engine.identity.TaskAssignment;
+import org.chancery.engine.task.TaskAuthorizationSession;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.template.TemplateTask;
 
 /**
  * Stores the sorted groups of the account whose command runs the step, usually that of whoever completed the task before
- * it. Groups of positions and of absent colleagues are left out. The list is empty if the engine itself acts.
+ * it. For a substitute, they are the absent colleague's. Groups of positions are left out, and the list is empty if the
+ * engine itself acts.
  */
 record ReadGroupsTask(String groupsIn) implements TemplateTask {
 
@@ -25,8 +30,10 @@ record ReadGroupsTask(String groupsIn) implements TemplateTask {
 
     @Override
     public void run(Context context) {
-        Set<String> groups =
-                ActorContext.current().map(TaskAssignment::departments).orElse(Set.of());
+        Set<String> groups = TaskAuthorizationSession.findRepresentedAccount()
+                .or(ActorContext::current)
+                .map(TaskAssignment::departments)
+                .orElse(Set.of());
         context.setVariable(groupsIn, groups.stream().sorted().toList());
     }
 
