@@ -153,12 +153,7 @@ public final class VotingNode {
     private void tally(List<Integer> paperVoters) throws IOException, InterruptedException {
         Timing.await(
                 "the close", TIMEOUT, 100, () -> !engine.tasks().inbox(CLERK).isEmpty());
-        elections()
-                .recordPaperVoters(
-                        CLERK,
-                        election().id(),
-                        paperVoters.stream().map(VotingNode::identifier).toList(),
-                        true);
+        simulator().voteOnPaper(paperVoters.stream().map(VotingNode::identifier).toList());
         complete(CLERK, Map.of("paperYes", paperVoters.size(), "paperNo", 0, "paperBlank", 0));
         complete(ScenarioActors.named("audit"), Map.of("countCheck", "right"));
         Timing.await("the tally", TIMEOUT, 100, () -> election().phase() == ElectionService.Phase.DECRYPTING);

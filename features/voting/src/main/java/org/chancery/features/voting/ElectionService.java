@@ -125,11 +125,11 @@ public interface ElectionService {
     String cast(Actor voter, String election, String ballot);
 
     /**
-     * Records that people have voted on paper, so that their online ballots do not count, or corrects such a record.
-     * Only for the election's polling group.
+     * Records that people have voted on paper, or corrects such a record. The polling group enters each of them, and
+     * the checking group then confirms them by entering them again. Only then do their online ballots not count.
      *
      * @param identifiers their keys in the roll
-     * @throws EngineException.InvalidInput if one is not on the roll; none is recorded
+     * @throws EngineException.InvalidInput if one is not on the roll, or is confirmed before being entered; none is recorded
      */
     @Permission(value = OBJECT, roles = Role.CLERK, denial = "election.polling-only")
     @Command("elections.record-paper")
@@ -161,8 +161,19 @@ public interface ElectionService {
             List<String> options,
             String roll,
             String pollingGroup,
+            String checkingGroup,
             List<String> trustees,
-            int threshold) {}
+            int threshold) {
+
+        public boolean isPollingClerk(Actor user) {
+            return user.groups().contains(pollingGroup);
+        }
+
+        /** Returns false for a polling clerk, who must not confirm their own entries. */
+        public boolean isChecker(Actor user) {
+            return user.groups().contains(checkingGroup) && !isPollingClerk(user);
+        }
+    }
 
     /**
      * @param id the Belenios UUID
@@ -175,6 +186,7 @@ public interface ElectionService {
             Phase phase,
             Optional<Instant> closesAt,
             int paperVoters,
+            int confirmedVoters,
             List<Integer> messageCounts) {
 
         /** Returns the round whose messages the election is waiting for. */

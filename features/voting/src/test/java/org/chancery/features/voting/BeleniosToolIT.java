@@ -91,7 +91,7 @@ class BeleniosToolIT {
             for (int i = 0; i < options.size(); i++) {
                 vote.simulator().vote(vote.voter(i % 4), options.get(i));
             }
-            vote.elections().recordPaperVoters(CommunityVote.CLERK, vote.id(), CommunityVote.ROLL.subList(3, 4), true);
+            vote.simulator().voteOnPaper(CommunityVote.ROLL.subList(3, 4));
             clock.advance(CommunityVote.PERIOD);
             vote.countPaper(1, 0, 0);
             vote.decrypt(2, 3);

@@ -38,6 +38,8 @@ record CommunityVote(Engine engine, String number, String id) {
     static final List<String> ROLL =
             List.of("650102199003074516", "650102199003070013", "650102199003070021", "65010219900307003X");
     static final String STRANGER = "650102199003079990";
+    static final String NAME = "示范社区口袋公园 <b>2027</b>";
+    static final String QUESTION = "是否同意将示范路旧车棚改建为口袋公园？ Should the old bicycle shed become a park?";
     static final Actor CLERK = ScenarioActors.named("civil");
     static final Duration PERIOD = Duration.ofMinutes(10);
     static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -86,14 +88,15 @@ record CommunityVote(Engine engine, String number, String id) {
     }
 
     static CommunityVote begin(Engine engine) {
-        Map<String, Object> form = Map.of(
-                "contactName", "马示例",
-                "voteName", "示范社区口袋公园 <b>2027</b>",
-                "question", "是否同意将示范路旧车棚改建为口袋公园？ Should the old bicycle shed become a park?",
-                "votingPeriod", "PT10M");
+        Map<String, Object> form =
+                Map.of("contactName", "马示例", "voteName", NAME, "question", QUESTION, "votingPeriod", "PT10M");
         String key = UUID.randomUUID().toString();
         String number = CLIENT.call(() -> engine.cases().start(ScenarioActors.APPLICANT, "e-voting", form, key));
         complete(engine, CLERK, number, Map.of("examination", "accept"));
+        return ofCase(engine, number);
+    }
+
+    static CommunityVote ofCase(Engine engine, String number) {
         return new CommunityVote(
                 engine,
                 number,

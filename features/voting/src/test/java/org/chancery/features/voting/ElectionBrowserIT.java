@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.chancery.console.BrowserRetry;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.engine.AccountService;
@@ -73,10 +74,12 @@ class ElectionBrowserIT {
             ConsoleFixture.awaitWritable(engine);
             Page phone = open("founder", "zh-CN", 360, "elections");
             assertThat(phone.locator(".empty")).hasText("暂无投票。");
-            vote = CommunityVote.begin(engine);
+            String number = apply(phone);
+            completeTask("civil", "en", page -> chooseFirst(page, "examination"));
+            vote = CommunityVote.ofCase(engine, number);
 
             generateKey();
-            phone.reload();
+            phone.navigate("elections");
             phone.locator("tbody a").waitFor();
             screens.check(phone, "elections", "zh-CN");
             activate(phone, phone.locator("tbody a"));
@@ -93,6 +96,32 @@ class ElectionBrowserIT {
                     .doesNotContain("choice=", "\"checked\"");
             assertThat(screens.findings()).isEmpty();
             assertThat(console.browserErrors).isEmpty();
+        }
+    }
+
+    /** Returns the case number. */
+    private static String apply(Page page) {
+        page.navigate("apply/form/e-voting");
+        type(page, "textarea[id*=c-question]", CommunityVote.QUESTION);
+        type(page, "input[id*=c-voteName]", CommunityVote.NAME);
+        chooseFirst(page, "votingPeriod");
+        page.keyboard().press("ArrowUp"); // the last choice is ten minutes
+        Locator next = page.locator(".wizard > .primary");
+        activate(page, next);
+        assertThat(page.locator(".answers")).containsText("10 分钟");
+        Locator number = page.locator(".confirmation .case-number");
+        BrowserRetry.until(page, () -> activate(page, next), number);
+        return number.textContent();
+    }
+
+    private void completeTask(String user, String language, Consumer<Page> fillForm) {
+        try (Page page = open(user, language, 1280, "inbox")) {
+            activate(page, page.locator(".task-list a:has-text('示范社区口袋公园')"));
+            Locator submit = page.locator(".form-panel > .primary");
+            BrowserRetry.until(page, () -> activate(page, page.locator("[data-key=claim]")), submit);
+            fillForm.accept(page);
+            screens.screenshot(page, "task-" + user + "-" + language);
+            BrowserRetry.until(page, () -> activate(page, submit), page.locator(".inbox-said .notice-done"));
         }
     }
 
@@ -146,9 +175,7 @@ class ElectionBrowserIT {
 
     private static void enterCode(Page page, String round, String code) {
         page.locator("[data-round=" + round + "] .election-code:not(:empty)").waitFor();
-        tabTo(page, page.locator("#trustee-code"));
-        page.keyboard().press("Control+a");
-        page.keyboard().insertText(code);
+        type(page, "#trustee-code", code);
         page.keyboard().press("Enter");
     }
 
@@ -205,16 +232,25 @@ class ElectionBrowserIT {
     private void recordPaperVote() {
         Page clerk = trustees.getFirst();
         for (String identifiers : List.of(ROLL.get(1) + "\n" + CommunityVote.STRANGER, ROLL.get(1))) {
-            tabTo(clerk, clerk.locator("#paper-voters"));
-            clerk.keyboard().press("Control+a");
-            clerk.keyboard().insertText(identifiers);
+            type(clerk, "#paper-voters", identifiers);
             clerk.keyboard().press("Tab");
             clerk.keyboard().press("Enter");
             assertThat(clerk.locator(".election")).containsText(identifiers.contains("\n") ? "请更正或删除：2" : "名单已保存");
         }
         screens.check(clerk, "paper-voters", "zh-CN");
+        Page checker = open("audit", "en", 1280, "elections/" + vote.id());
+        type(checker, "#paper-voters", ROLL.get(1));
+        checker.keyboard().press("Tab");
+        checker.keyboard().press("Enter");
+        assertThat(checker.locator(".notice-done")).containsText("Confirmed: 1");
+        screens.check(checker, "paper-voters", "en");
         CLOCK.advance(CommunityVote.PERIOD);
-        vote.countPaper(0, 0, 1);
+        completeTask("civil", "zh-CN", page -> {
+            type(page, "input[id*=c-paperYes]", "0");
+            type(page, "input[id*=c-paperNo]", "0");
+            type(page, "input[id*=c-paperBlank]", "1");
+        });
+        completeTask("audit", "en", page -> chooseFirst(page, "countCheck"));
     }
 
     /** Makes the second trustee's page behave as if the server had sent false data. */
@@ -310,6 +346,17 @@ class ElectionBrowserIT {
         page.onRequest(request -> sent.append(request.url()).append(request.postData()));
         page.navigate(path);
         return page;
+    }
+
+    private static void type(Page page, String selector, String text) {
+        tabTo(page, page.locator(selector));
+        page.keyboard().press("Control+a");
+        page.keyboard().insertText(text);
+    }
+
+    private static void chooseFirst(Page page, String field) {
+        tabTo(page, page.locator("input[id*=c-" + field + "]").first());
+        page.keyboard().press("Space");
     }
 
     private static void activate(Page page, Locator target) {

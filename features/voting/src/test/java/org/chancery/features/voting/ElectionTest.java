@@ -135,13 +135,13 @@ class ElectionTest {
         List<String> both = ROLL.subList(0, 2);
         assertRefused(
                 "election.polling-only",
-                () -> elections.recordPaperVoters(ScenarioActors.named("audit"), vote.id(), both, true));
+                () -> elections.recordPaperVoters(ScenarioActors.named("court"), vote.id(), both, true));
         assertRefused(
                 "election.paper-unknown",
                 () -> elections.recordPaperVoters(CLERK, vote.id(), List.of(ROLL.get(2), STRANGER, ""), true));
         assertRefused("election.not-tallied", () -> elections.exportArchive(vote.id()));
 
-        elections.recordPaperVoters(CLERK, vote.id(), both, true);
+        vote.simulator().voteOnPaper(both);
         elections.recordPaperVoters(CLERK, vote.id(), ROLL.subList(1, 2), false);
         assertThat(KEYS.find("election:" + vote.id())).isPresent();
         CLOCK.advance(PERIOD);
@@ -153,6 +153,33 @@ class ElectionTest {
         vote.decrypt(3, 1);
         assertThat(vote.board().outcome()).contains(new Outcome(List.of(0, 1, 0), List.of(0, 0, 1), List.of(1, 3)));
         assertThat(LedgerPlaintextFixture.read(LEDGER)).doesNotContain(credential);
+    }
+
+    @Test
+    void oneClerkCannotCancelAnOnlineBallot() {
+        CommunityVote vote = CommunityVote.begin(engine).open();
+        Actor checker = ScenarioActors.named("audit");
+        Actor inBoth = new Actor("p-both", "civil", Set.of(Actor.Role.CLERK), Set.of("civil", "audit"));
+        List<String> onlineVoter = ROLL.subList(0, 1);
+        List<String> paperVoter = ROLL.subList(1, 2);
+        vote.simulator().vote(vote.voter(0), 1);
+        vote.simulator().voteOnPaper(paperVoter);
+        assertRefused(
+                "election.paper-unrecorded", () -> elections.recordPaperVoters(checker, vote.id(), onlineVoter, true));
+
+        elections.recordPaperVoters(CLERK, vote.id(), paperVoter, false);
+        elections.recordPaperVoters(CLERK, vote.id(), onlineVoter, true);
+        elections.recordPaperVoters(inBoth, vote.id(), onlineVoter, true);
+        CLOCK.advance(PERIOD);
+        vote.countPaper(0, 1, 0);
+        assertThat(elections.get(vote.id()).phase())
+                .as("after the clerk swapped two voters")
+                .isEqualTo(Phase.CLOSED);
+
+        vote.simulator().voteOnPaper(paperVoter);
+        vote.countPaper(0, 1, 0);
+        vote.decrypt(1, 2);
+        assertThat(vote.board().outcome().orElseThrow().totals()).containsExactly(0, 1, 1);
     }
 
     @Test

@@ -90,7 +90,8 @@ public class ElectionView extends AbstractConsoleView implements BeforeEnterObse
         Task next = new Task(
                 election.phase() == Phase.OPEN && user.hasRole(Actor.Role.APPLICANT),
                 election.phase().acceptsPaperVotes()
-                        && user.groups().contains(election.terms().pollingGroup()),
+                        && (election.terms().isPollingClerk(user)
+                                || election.terms().isChecker(user)),
                 round,
                 round.flatMap(current -> election.seatsOf(user).stream()
                         .filter(seat -> !election.hasSent(seat, current))

@@ -13,7 +13,7 @@ import org.chancery.console.shell.SimpleForm;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Election;
 
-/** Lets a polling clerk record who has voted on paper. It never shows whether they also voted online. */
+/** Lets a polling clerk record, and a checker confirm, who has voted on paper. It never shows who voted online. */
 class PaperVotersPanel extends Section {
 
     private final transient VotingScreenContext context;
@@ -24,17 +24,22 @@ class PaperVotersPanel extends Section {
     PaperVotersPanel(VotingScreenContext context, Election election) {
         this.context = context;
         this.election = election.id();
-        count.setText(getTranslation("paper.count", election.paperVoters()));
+        showCount(election);
+        String prefix = election.terms().isChecker(CurrentUser.actor()) ? "paper.check." : "paper.";
         add(
-                new H2(getTranslation("paper.title")),
-                new Paragraph(getTranslation("paper.text")),
+                new H2(getTranslation(prefix + "title")),
+                new Paragraph(getTranslation(prefix + "text")),
                 count,
                 feedback,
-                createForm("paper-voters", "paper.record", true),
+                createForm("paper-voters", prefix + "record", true),
                 new DisclosurePanel(
                         "paper-correct",
                         getTranslation("paper.correct"),
                         createForm("paper-mistakes", "paper.remove", false)));
+    }
+
+    private void showCount(Election current) {
+        count.setText(getTranslation("paper.count", current.paperVoters(), current.confirmedVoters()));
     }
 
     private SimpleForm createForm(String id, String buttonKey, boolean voted) {
@@ -50,8 +55,7 @@ class PaperVotersPanel extends Section {
             List<String> identifiers = field.value().strip().lines().toList();
             context.elections().recordPaperVoters(CurrentUser.actor(), election, identifiers, voted);
             field.clear();
-            count.setText(getTranslation(
-                    "paper.count", context.elections().get(election).paperVoters()));
+            showCount(context.elections().get(election));
             feedback.show(MessageBanner.done(getTranslation("paper.saved"), count.getText()));
         });
     }

@@ -30,6 +30,7 @@ record CreateElectionTask(
         String options,
         String roll,
         String pollingGroup,
+        String checkingGroup,
         List<String> trustees,
         int threshold)
         implements TemplateTask {
@@ -45,6 +46,7 @@ record CreateElectionTask(
     private static final Property ROLL =
             Property.required("rollRegister", TemplateProperties.CODE).withChoices(RegisterDeclaration.SUFFIX);
     private static final Property POLLING_GROUP = Property.required("pollingGroup", TemplateProperties.CODE);
+    private static final Property CHECKING_GROUP = Property.required("checkingGroup", TemplateProperties.CODE);
     private static final Property TRUSTEES = Property.required(
             "trusteeGroups",
             "%1$s( *, *%1$s){1,%2$d}".formatted(TemplateProperties.CODE, BulletinBoard.MAX_TRUSTEES - 1));
@@ -53,17 +55,19 @@ record CreateElectionTask(
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "createElection",
             TemplateDescriptor.Shape.SERVICE_TASK,
-            List.of(NAME, QUESTION, OPTIONS, ROLL, POLLING_GROUP, TRUSTEES, THRESHOLD),
+            List.of(NAME, QUESTION, OPTIONS, ROLL, POLLING_GROUP, CHECKING_GROUP, TRUSTEES, THRESHOLD),
             task -> {
                 List<String> trustees = List.of(task.get(TRUSTEES).split(" *, *"));
                 int threshold = Integer.parseInt(task.get(THRESHOLD));
                 task.require(THRESHOLD, threshold <= trustees.size());
+                task.require(CHECKING_GROUP, !task.get(CHECKING_GROUP).equals(task.get(POLLING_GROUP)));
                 return new CreateElectionTask(
                         task.get(NAME),
                         task.get(QUESTION),
                         task.get(OPTIONS),
                         task.get(ROLL),
                         task.get(POLLING_GROUP),
+                        task.get(CHECKING_GROUP),
                         trustees,
                         threshold);
             },
@@ -99,6 +103,7 @@ record CreateElectionTask(
                 answers.stream().map(String.class::cast).toList(),
                 roll,
                 pollingGroup,
+                checkingGroup,
                 trustees,
                 threshold);
         elections.insert(

@@ -2,14 +2,16 @@ package org.chancery.features.voting.engine;
 
 import java.io.OutputStream;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
@@ -64,6 +66,7 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
                 election.phase() == Phase.OPEN && !isOpen(election) ? Phase.CLOSED : election.phase(),
                 election.closesAt(),
                 election.paperVoters().cardinality(),
+                election.confirmedVoters().cardinality(),
                 elections.countMessages(election));
     }
 
@@ -209,39 +212,46 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
     @Override
     public void recordPaperVoters(Actor clerk, String id, List<String> identifiers, boolean voted) {
         StoredElection election = load(id);
-        require(clerk.groups().contains(election.terms().pollingGroup()), "election.polling-only");
+        boolean confirms = election.terms().isChecker(clerk);
+        require(confirms || election.terms().isPollingClerk(clerk), "election.polling-only");
         require(election.phase().acceptsPaperVotes(), "election.no-paper-votes");
         if (identifiers.isEmpty() || identifiers.size() > MAX_PAPER_BATCH) {
             throw new InvalidInput("identifiers", "election.paper-batch", Map.of("max", MAX_PAPER_BATCH));
         }
-        BitSet positions = findPositions(election, identifiers);
+        BulletinBoard board = requireOpened(election);
+        List<Integer> positions = credentials.derive(election, identifiers).stream()
+                .map(credential -> board.findVoter(credential.publicKey()).orElse(-1))
+                .toList();
+        requireEachLine(positions, position -> position >= 0, "election.paper-unknown");
         context.transactions().executeWithRetry(clerk, connection -> {
             ElectionRepository elections = new ElectionRepository(connection);
             StoredElection locked = elections.lock(id);
             require(locked.phase().acceptsPaperVotes(), "election.no-paper-votes");
             BitSet voters = (BitSet) locked.paperVoters().clone();
-            positions.stream().forEach(position -> voters.set(position, voted));
-            if (!voters.equals(locked.paperVoters())) {
-                elections.setPaperVoters(id, voters);
-                elections.recordEvent(locked, "paper-voters-recorded", Map.of("paperVoters", voters.cardinality()));
+            BitSet confirmed = (BitSet) locked.confirmedVoters().clone();
+            if (confirms && voted) {
+                requireEachLine(positions, voters::get, "election.paper-unrecorded");
+            }
+            positions.forEach(position -> (confirms ? confirmed : voters).set(position, voted));
+            confirmed.and(voters);
+            if (!voters.equals(locked.paperVoters()) || !confirmed.equals(locked.confirmedVoters())) {
+                elections.setPaperVoters(id, voters, confirmed);
+                elections.recordEvent(
+                        locked,
+                        "paper-voters-recorded",
+                        Map.of("paperVoters", voters.cardinality(), "confirmed", confirmed.cardinality()));
             }
         });
     }
 
-    private BitSet findPositions(StoredElection election, List<String> identifiers) {
-        BulletinBoard board = requireOpened(election);
-        List<VoterCredential> derived = credentials.derive(election, identifiers);
-        BitSet positions = new BitSet();
-        List<String> unknown = new ArrayList<>();
-        for (int line = 0; line < derived.size(); line++) {
-            String number = Integer.toString(line + 1);
-            board.findVoter(derived.get(line).publicKey()).ifPresentOrElse(positions::set, () -> unknown.add(number));
+    private static void requireEachLine(List<Integer> positions, IntPredicate isValid, String code) {
+        String lines = IntStream.range(0, positions.size())
+                .filter(line -> !isValid.test(positions.get(line)))
+                .mapToObj(line -> Integer.toString(line + 1))
+                .collect(Collectors.joining(", "));
+        if (!lines.isEmpty()) {
+            throw new InvalidInput("identifiers", code, Map.of("lines", lines));
         }
-        if (!unknown.isEmpty()) {
-            throw new InvalidInput(
-                    "identifiers", "election.paper-unknown", Map.of("lines", String.join(", ", unknown)));
-        }
-        return positions;
     }
 
     @Override

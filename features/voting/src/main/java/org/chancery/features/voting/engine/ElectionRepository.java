@@ -32,6 +32,7 @@ record ElectionRepository(Connection connection) {
      * @param step the execution of the case's latest election step
      * @param firstEntry see {@link org.chancery.features.voting.board.BulletinBoard}; known once voting has begun
      * @param paperVoters by position in the list of credentials
+     * @param confirmedVoters those of the paper voters whose online ballots will not count
      * @param paperCounts empty until the tally begins
      */
     record StoredElection(
@@ -44,13 +45,15 @@ record ElectionRepository(Connection connection) {
             Optional<Instant> closesAt,
             Optional<Long> firstEntry,
             BitSet paperVoters,
+            BitSet confirmedVoters,
             List<Integer> paperCounts) {}
 
     void insert(String id, String caseNumber, String rootId, Terms terms, String step, Instant now) {
         Jdbc.update(
                 connection,
                 "insert into CH_ELECTION (ID_, CASE_, ROOT_, TERMS_, PHASE_, ACTIVE_, STEP_, CREATED_AT_, FIRST_ENTRY_,"
-                        + " VOTING_SECONDS_, PAPER_VOTERS_, PAPER_COUNTS_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " VOTING_SECONDS_, PAPER_VOTERS_, CONFIRMED_VOTERS_, PAPER_COUNTS_)"
+                        + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 id,
                 caseNumber,
                 rootId,
@@ -61,6 +64,7 @@ record ElectionRepository(Connection connection) {
                 now,
                 -1L,
                 0L,
+                "",
                 "",
                 "[]");
     }
@@ -130,8 +134,9 @@ record ElectionRepository(Connection connection) {
         set(id, "FIRST_ENTRY_", index);
     }
 
-    void setPaperVoters(String id, BitSet voters) {
+    void setPaperVoters(String id, BitSet voters, BitSet confirmed) {
         set(id, "PAPER_VOTERS_", Close.encode(voters));
+        set(id, "CONFIRMED_VOTERS_", Close.encode(confirmed));
     }
 
     void setPaperCounts(String id, List<Integer> counts) {
@@ -199,6 +204,7 @@ record ElectionRepository(Connection connection) {
                 Jdbc.instant(row, "CLOSES_AT_"),
                 Optional.of(row.getLong("FIRST_ENTRY_")).filter(index -> index >= 0),
                 Close.decode(row.getString("PAPER_VOTERS_")),
+                Close.decode(row.getString("CONFIRMED_VOTERS_")),
                 List.of(JsonCodec.read(row.getString("PAPER_COUNTS_"), Integer[].class)));
     }
 }

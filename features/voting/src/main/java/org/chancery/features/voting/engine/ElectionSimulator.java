@@ -107,6 +107,13 @@ public record ElectionSimulator(EngineServices services, String election, Functi
         return elections().cast(voter, election, createBallot(voter, option).text());
     }
 
+    /** Records and confirms that the people with these identity numbers have voted on paper. */
+    public void voteOnPaper(List<String> identifiers) {
+        for (String group : List.of(terms().pollingGroup(), terms().checkingGroup())) {
+            elections().recordPaperVoters(members.apply(group), election, identifiers, true);
+        }
+    }
+
     private Terms terms() {
         return elections().get(election).terms();
     }

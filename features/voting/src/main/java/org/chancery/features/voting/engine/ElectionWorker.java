@@ -208,9 +208,9 @@ final class ElectionWorker implements Runnable {
                                 election.id(),
                                 Type.CLOSE,
                                 new Close(
-                                        Close.encode(election.paperVoters()),
+                                        Close.encode(election.confirmedVoters()),
                                         election.paperCounts(),
-                                        current.computeTally(boards, election.paperVoters())))));
+                                        current.computeTally(boards, election.confirmedVoters())))));
         credentials.destroyLink(election);
         write(election, (elections, locked) -> {
             elections.setPhase(election.id(), Phase.DECRYPTING);

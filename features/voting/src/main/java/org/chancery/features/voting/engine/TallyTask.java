@@ -57,7 +57,7 @@ record TallyTask(Optional<String> paperCounts) implements TemplateTask {
         int choices = election.terms().options().size() + 1;
         List<Integer> counts =
                 paperCounts.map(variable -> toCounts(context.read(variable))).orElse(Collections.nCopies(choices, 0));
-        int voters = election.paperVoters().cardinality();
+        int voters = election.confirmedVoters().cardinality();
         if (counts.size() != choices
                 || counts.contains(-1)
                 || counts.stream().mapToInt(count -> count).sum() != voters) {

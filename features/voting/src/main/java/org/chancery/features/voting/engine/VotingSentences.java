@@ -48,13 +48,7 @@ final class VotingSentences {
     }
 
     private static void voteOnPaper(Line line, ScenarioDriver driver) {
-        Election election = election(driver);
-        elections(driver)
-                .recordPaperVoters(
-                        driver.environment().actors().apply(election.terms().pollingGroup()),
-                        election.id(),
-                        List.of(line.argument(0)),
-                        true);
+        simulator(driver).voteOnPaper(List.of(line.argument(0)));
     }
 
     private static void decrypt(Line line, ScenarioDriver driver) {

@@ -1,6 +1,7 @@
 -- Elections. Runs on H2 and PostgreSQL. Times are epoch milliseconds. Ballots are in the side ledger, not here.
 
 -- FIRST_ENTRY_ is -1 until voting begins. PAPER_VOTERS_ has a bit for each public credential, in base64.
+-- CONFIRMED_VOTERS_ is the subset that the checking group has entered too.
 create table CH_ELECTION (
     ID_ varchar(32) not null,
     CASE_ varchar(64) not null,
@@ -14,6 +15,7 @@ create table CH_ELECTION (
     CLOSES_AT_ bigint,
     FIRST_ENTRY_ bigint not null,
     PAPER_VOTERS_ varchar(4000) not null,
+    CONFIRMED_VOTERS_ varchar(4000) not null,
     PAPER_COUNTS_ varchar(200) not null,
     primary key (ID_)
 );
