@@ -47,6 +47,7 @@ class VotingPackTest {
     @CsvSource(delimiter = '|', textBlock = """
             "trusteesNeeded" value="5"    | "trusteesNeeded" value="10"         | model.template.trusteesNeeded
             "trusteesNeeded" value="5"    | "trusteesNeeded" value="1"          | model.template.trusteesNeeded
+            "checkingGroup" value="audit" | "checkingGroup" value="civil"       | model.template.checkingGroup
             "rollRegister" value="voters" | "rollRegister" value="vote-results" | election.roll
             "rollRegister" value="voters" | "rollRegister" value="unknown"      | election.roll
             ${collectBallots}             | ${readDate}                         | election.step-order
