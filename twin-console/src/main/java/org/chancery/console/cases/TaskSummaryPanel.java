@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +42,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public class TaskSummaryPanel extends Div {
 
-    private final transient ModelTextCache texts;
     private final transient TaskForm form;
     private final transient ServiceOutline outline;
     private final transient FieldValueFormatter values;
@@ -53,10 +53,8 @@ public class TaskSummaryPanel extends Div {
     private transient Map<String, List<Field>> changed = Map.of();
 
     public TaskSummaryPanel(Engine engine, ModelTextCache texts, UserTaskService.Detail detail, TaskForm form) {
-        this.texts = texts;
         this.form = form;
         this.outline = texts.outline(detail.task().definitionId());
-        this.values = new FieldValueFormatter(form.texts(), this::getTranslation);
         this.fieldsPanel = new CaseFieldsPanel(texts);
         addClassName("task-summary");
         KeyValueList findings = section(getTranslation("case.findings"));
@@ -81,10 +79,14 @@ public class TaskSummaryPanel extends Div {
                         getTranslation("summary.incomplete"), getTranslation("summary.incomplete.text")));
             }
         }
+        // A called process has its own texts, which do not cover the caller's fields and steps.
+        Map<String, String> labels = new HashMap<>(form.texts());
+        view.ifPresent(root -> texts.get(root.definitionId(), getLocale()).forEach(labels::putIfAbsent));
+        this.values = new FieldValueFormatter(labels, this::getTranslation);
         form.readOnlyKeys().forEach(key -> putFormValue(key, detail.values().get(key)));
         fields.keySet().removeAll(form.inputKeys());
         List<String> hidden = addFields(view);
-        addDecisions(findings, detail.task().definitionId(), steps);
+        addDecisions(findings, steps);
         render(findings, hidden);
     }
 
@@ -179,13 +181,16 @@ public class TaskSummaryPanel extends Div {
     }
 
     /** Adds the latest visible outputs of each decision, unless a field already shows them. */
-    private void addDecisions(KeyValueList findings, String definitionId, List<CaseService.Step> steps) {
+    private void addDecisions(KeyValueList findings, List<CaseService.Step> steps) {
+        Map<String, String> labels = values.texts();
         Map<String, Map<?, ?>> latest = new LinkedHashMap<>();
         for (CaseService.Step step : steps) {
             if (step.details().get("decision") instanceof Map<?, ?> decision) {
                 // Required decisions are recorded first, so the task's own decision replaces them.
                 latest.put(
-                        texts.elementName(definitionId, step.element(), step.elementName(), getLocale()),
+                        labels.getOrDefault(
+                                "element." + step.element(),
+                                step.elementName().isEmpty() ? step.element() : step.elementName()),
                         decision.get("outputs") instanceof Map<?, ?> outputs ? outputs : Map.of());
             }
         }
@@ -200,8 +205,7 @@ public class TaskSummaryPanel extends Div {
                     "decision-output",
                     new Span(getTranslation(
                             "list.member",
-                            form.texts()
-                                    .getOrDefault("column." + key, form.texts().getOrDefault("field." + key, key)),
+                            labels.getOrDefault("column." + key, labels.getOrDefault("field." + key, key)),
                             "")),
                     values.render(key, value))));
             if (!unseen.isEmpty()) {

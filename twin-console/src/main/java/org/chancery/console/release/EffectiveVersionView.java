@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
@@ -36,7 +35,6 @@ import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelService;
 import org.chancery.engine.ReleaseService;
 import org.chancery.engine.ReleaseService.Period;
 import org.chancery.engine.ReleaseService.Proof;
@@ -70,12 +68,7 @@ public class EffectiveVersionView extends AbstractConsoleView implements BeforeE
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         QueryParameters parameters = event.getLocation().getQueryParameters();
-        Map<String, String> services = HtmlSelect.sortByLabel(
-                context.engine().models().versions().stream()
-                        .map(ModelService.Version::key)
-                        .distinct()
-                        .collect(Collectors.toMap(key -> key, key -> context.serviceTitle(key, getLocale()))),
-                getLocale());
+        Map<String, String> services = HtmlSelect.sortByLabel(context.serviceTitles(getLocale()), getLocale());
         content.removeAll();
         if (services.isEmpty()) {
             content.add(new Paragraph(t("models.none")));

@@ -3,6 +3,7 @@ package org.chancery.console.workbench;
 import java.text.Collator;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
@@ -14,6 +15,7 @@ class ChangeServiceForm extends NewDraftForm {
 
     private final transient WorkbenchContext context;
     private final transient Consumer<Supplier<String>> createAndOpen;
+    private final transient Map<String, String> titles;
     private final LabelledField service;
     private final LabelledField description;
 
@@ -24,6 +26,7 @@ class ChangeServiceForm extends NewDraftForm {
         super("change");
         this.context = context;
         this.createAndOpen = createAndOpen;
+        titles = context.serviceTitles(getLocale());
         service = LabelledField.select(
                 "change-service",
                 text("service"),
@@ -41,8 +44,7 @@ class ChangeServiceForm extends NewDraftForm {
     private String versionLabel(String ref) {
         ModelRevisionRef.DeployedVersion version =
                 (ModelRevisionRef.DeployedVersion) ModelRevisionRef.parse(ref).orElseThrow();
-        return getTranslation(
-                "workbench.change.version", context.serviceTitle(version.service(), getLocale()), version.version());
+        return getTranslation("workbench.change.version", titles.get(version.service()), version.version());
     }
 
     @Override

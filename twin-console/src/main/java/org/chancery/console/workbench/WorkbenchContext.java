@@ -77,6 +77,17 @@ public record WorkbenchContext(
                 .orElse(key);
     }
 
+    /** Returns the {@link #serviceTitle} of every deployed process by key, in about the time that one takes. */
+    public Map<String, String> serviceTitles(Locale locale) {
+        Map<String, String> titles = new HashMap<>();
+        for (ModelService.Version version : engine.models().versions()) {
+            titles.computeIfAbsent(
+                    version.key(),
+                    key -> models.get(version.definitionId(), locale).getOrDefault("title", key));
+        }
+        return titles;
+    }
+
     private Optional<ModelService.Version> latestVersion(String key) {
         return engine.models().versions().stream()
                 .filter(version -> version.key().equals(key))

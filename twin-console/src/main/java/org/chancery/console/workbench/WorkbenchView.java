@@ -11,6 +11,7 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
@@ -100,10 +101,11 @@ public class WorkbenchView extends AbstractConsoleView {
         DataTable rows = new DataTable(
                 caption,
                 List.of(t("workbench.draft"), t("workbench.service"), t("workbench.status"), t("workbench.changed")));
+        Map<String, String> titles = context.serviceTitles(getLocale());
         for (Draft draft : listed) {
             rows.addRow(
                     new Anchor(DraftTab.EDIT.url(draft.id()), draft.title()),
-                    text(context.serviceTitle(draft.service(), getLocale())),
+                    text(titles.getOrDefault(draft.service(), draft.service())),
                     text(context.describeState(draft, actor, getLocale())),
                     text(context.time().dateTime(draft.changedAt(), getLocale())));
         }
