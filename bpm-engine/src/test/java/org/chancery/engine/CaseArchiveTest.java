@@ -536,7 +536,7 @@ class CaseArchiveTest {
 
     /** Lets the test's next call come before the edit is found. */
     private void slowDownTheCheck() throws SQLException {
-        editProjection("with recursive n(i) as (select 1000 union all select i + 1 from n where i < 400000)"
+        editProjection("with recursive n(i) as (select 1000 union all select i + 1 from n where i < 100000)"
                 + " insert into HISTORY_LEAF select i, 'x' from n");
     }
 

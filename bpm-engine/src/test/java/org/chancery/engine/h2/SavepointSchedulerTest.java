@@ -1,6 +1,7 @@
 package org.chancery.engine.h2;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -87,14 +88,20 @@ class SavepointSchedulerTest {
         AtomicLong serial = new AtomicLong();
         AtomicLong committed = new AtomicLong();
         AtomicBoolean over = new AtomicBoolean();
+        // Without a limit, a slow check lets the tables grow, which makes the next check slower still.
+        AtomicLong limit = new AtomicLong();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             List<Future<?>> writers = new ArrayList<>();
             for (int writer = 0; writer < 3; writer++) {
                 writers.add(threads.submit(() -> {
                     while (!over.get()) {
-                        long n = serial.incrementAndGet();
-                        run("insert into A values (" + n + ", space(300))", "insert into B values (" + n + ", uuid())");
-                        committed.incrementAndGet();
+                        if (serial.get() < limit.get()) {
+                            long n = serial.incrementAndGet();
+                            run(
+                                    "insert into A values (" + n + ", space(300))",
+                                    "insert into B values (" + n + ", uuid())");
+                            committed.incrementAndGet();
+                        }
                         Thread.sleep(1);
                     }
                     return null;
@@ -102,6 +109,9 @@ class SavepointSchedulerTest {
             }
             try {
                 while (kills < 12) {
+                    long start = committed.get();
+                    limit.set(start + 500);
+                    await().pollInterval(Duration.ofMillis(1)).until(() -> committed.get() > start + 10);
                     long before = committed.get();
                     if (database.savepoints().createSavepoint()) {
                         assertConsistentAfterKill(before);
