@@ -57,6 +57,9 @@ class GovernancePackTest {
         String number = propose("land");
         complete(FIRST, number, VOTE);
         String nextVote = task(SECOND, number).id();
+        assertThat(engine.tasks().open(SECOND, nextVote).values().get("choice"))
+                .as("preselected vote")
+                .isNull();
         assertRefused("task.four-eyes", () -> engine.tasks().complete(FIRST, nextVote, VOTE));
         assertRefused("case.withdrawal-has-effect", () -> engine.cases().withdraw(proposer, number));
         complete(SECOND, number, VOTE);
@@ -104,8 +107,8 @@ class GovernancePackTest {
                         refusal -> assertThat(refusal.code()).isEqualTo(code));
     }
 
-    private String propose(String organisation) {
-        Map<String, Object> motion = Map.of(
+    static Map<String, Object> motion(String organisation) {
+        return Map.of(
                 "contactName", "马示例",
                 "motion", "admit-member",
                 "organisationCode", organisation,
@@ -113,8 +116,15 @@ class GovernancePackTest {
                 "nodeId", "voter-4",
                 "fingerprint", "ab".repeat(32),
                 "justification", "申请加入");
+    }
+
+    private String propose(String organisation) {
         String number = engine.cases()
-                .start(proposer, "chain-governance", motion, UUID.randomUUID().toString());
+                .start(
+                        proposer,
+                        "chain-governance",
+                        motion(organisation),
+                        UUID.randomUUID().toString());
         complete(SECRETARY, number, Map.of("examination", "accept"));
         return number;
     }
