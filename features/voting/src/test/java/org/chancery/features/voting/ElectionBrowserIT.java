@@ -289,6 +289,8 @@ class ElectionBrowserIT {
             assertThat(page.locator("tbody").first().locator("strong")).hasText(new String[] {"0", "1", "1"});
             screens.check(page, "board", language);
         }
+        assertThat(page.locator(".notice-done")).containsText("This ballot is counted");
+        assertThat(page.locator(".election")).containsText("2 of 5 voters took part");
         assertThat(page.request()
                         .get(page.locator("tbody a").last().getAttribute("href"))
                         .text())

@@ -121,7 +121,8 @@ class BulletinBoardController implements PortalModule {
         Optional<Board> board = context.elections().findBoard(election.id());
         board.flatMap(Board::outcome)
                 .ifPresentOrElse(
-                        outcome -> page.add(result(page, election, outcome)),
+                        outcome -> page.add(
+                                result(page, election, outcome, board.get().turnout())),
                         () -> page.add(paragraph(page.t("election.phase." + election.phase()))));
         if (election.phase() == Phase.OPEN) {
             page.add(
@@ -150,13 +151,16 @@ class BulletinBoardController implements PortalModule {
         Optional<Status> status = context.elections()
                 .findBallot(election.id(), page.parameter("code").replaceAll("\\s", ""))
                 .map(TrackedBallot::status);
-        String key = "board.ballot." + status.map(Status::name).orElse("unknown");
+        boolean sealed = election.phase() == Phase.DECRYPTING || election.phase() == Phase.DECIDED;
+        String key = "board.ballot."
+                + status.map(found -> sealed && found == Status.COUNTS ? "counted" : found.name())
+                        .orElse("unknown");
         Kind kind = status.map(found -> found == Status.COUNTS ? Kind.DONE : Kind.NOTE)
                 .orElse(Kind.PROBLEM);
         return notice(kind, page.t(key), page.t(key + ".text"));
     }
 
-    private static Element result(HtmlPage page, Election election, Outcome outcome) {
+    private static Element result(HtmlPage page, Election election, Outcome outcome, Turnout turnout) {
         HtmlTable table = new HtmlTable(
                 page.t("board.result"),
                 List.of(page.t("board.option"), page.t("board.total"), page.t("board.online"), page.t("board.paper")));
@@ -175,6 +179,7 @@ class BulletinBoardController implements PortalModule {
         return section(
                 page.t("board.result"),
                 table.element().attr("tabindex", "0"),
+                paragraph(page.t("board.result.turnout", turnout.counted() + turnout.paperVoters(), turnout.voters())),
                 paragraph(page.t("board.result.text", trustees)));
     }
 
