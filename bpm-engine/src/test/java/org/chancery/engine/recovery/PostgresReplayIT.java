@@ -8,6 +8,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.OfflineAuditResult;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.rowimage.GatedSchema;
@@ -56,10 +58,18 @@ class PostgresReplayIT {
                     .deploy();
             runProcess(node);
             runProcess(node);
-            List<String> ended =
-                    node.engine.getHistoryService().createHistoricProcessInstanceQuery().finished().list().stream()
-                            .map(i -> i.getId())
-                            .toList();
+            // The first query creates the history cache, and asks for a retry if that is slow.
+            List<String> ended = new RetryingClient(Duration.ofMinutes(2))
+                    .call(() ->
+                            node
+                                    .engine
+                                    .getHistoryService()
+                                    .createHistoricProcessInstanceQuery()
+                                    .finished()
+                                    .list()
+                                    .stream()
+                                    .map(i -> i.getId())
+                                    .toList());
             assertThat(ended).hasSize(2);
             node.engine.getHistoryService().deleteHistoricProcessInstances(ended.subList(0, 1));
 
