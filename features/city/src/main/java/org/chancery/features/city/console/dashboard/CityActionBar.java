@@ -3,6 +3,7 @@ package org.chancery.features.city.console.dashboard;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H3;
 import com.vaadin.flow.component.html.NativeButton;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ class CityActionBar extends Div {
     private final Div outcome = new Div();
     private final Div buttons = Widgets.box("city-buttons");
     private final Div form = Widgets.box("city-form");
+    private final transient Map<String, NativeButton> buttonsByKey = new HashMap<>();
     private transient List<Action> offered = List.of();
 
     CityActionBar(CityContext context) {
@@ -58,15 +60,28 @@ class CityActionBar extends Div {
             closeForm();
         }
         getElement().setAttribute("data-key", actions.isEmpty() ? "" : "form");
-        buttons.removeAll();
-        for (int i = 0; i < actions.size(); i++) {
-            int index = i;
-            String key = actions.get(i).key();
-            NativeButton button =
-                    actionButton("city-act-" + key, "city.act." + key, () -> openForm(offered.get(index)));
-            button.setClassName("primary", key.equals("acknowledge"));
-            buttons.add(button);
+        // Buttons that remain are kept, because replacing one would lose its focus and a click that is on its way.
+        for (String key : List.copyOf(buttonsByKey.keySet())) {
+            if (findOffered(key).isEmpty()) {
+                buttons.remove(buttonsByKey.remove(key));
+            }
         }
+        for (int i = 0; i < actions.size(); i++) {
+            String key = actions.get(i).key();
+            if (!buttonsByKey.containsKey(key)) {
+                NativeButton button = actionButton(
+                        "city-act-" + key,
+                        "city.act." + key,
+                        () -> findOffered(key).ifPresent(this::openForm));
+                button.setClassName("primary", key.equals("acknowledge"));
+                buttonsByKey.put(key, button);
+                buttons.addComponentAtIndex(i, button);
+            }
+        }
+    }
+
+    private Optional<Action> findOffered(String key) {
+        return offered.stream().filter(action -> action.key().equals(key)).findFirst();
     }
 
     private void openForm(Action action) {
