@@ -54,7 +54,7 @@ class CouncilVoteBrowserIT {
     private void vote(ConsoleFixture console, String delegate, String language, String callersDecision) {
         Page page = console.openAs(delegate, language, ColorScheme.LIGHT, 1280, 800);
         page.locator(".task-name").click();
-        BrowserRetry.until(page, page.locator("[data-key=claim]")::click, page.locator("input[id*=c-choice]"));
+        BrowserRetry.until(page, page.locator("[data-key=claim]")::click, page.locator(".form-panel input"));
         assertThat(page.locator(".task-summary").innerText())
                 .contains(callersDecision)
                 .doesNotContain("admit-member", "obstacle");
