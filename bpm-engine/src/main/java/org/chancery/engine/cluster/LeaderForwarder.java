@@ -135,7 +135,7 @@ public final class LeaderForwarder implements ServiceInvoker {
     }
 
     private CommandCodec.Response sendWithRetry(UUID id, ServiceCall call) {
-        long started = System.nanoTime();
+        long started = System.nanoTime() + fileAllowance(call).toNanos();
         long deadline = started + RETRY_TIMEOUT.toNanos();
         boolean outcomeUnknown = false;
         for (boolean retry = false; ; retry = true) {
@@ -157,6 +157,14 @@ public final class LeaderForwarder implements ServiceInvoker {
                 sleepOrThrow(deadline, outcomeUnknown ? new EngineException.UnknownOutcome(id, e) : e);
             }
         }
+    }
+
+    /** Returns the time to forward and commit a command's files twice, so that it too survives a failover. */
+    private static Duration fileAllowance(ServiceCall call) {
+        long bytes = call.arguments().stream()
+                .mapToLong(argument -> argument instanceof byte[] file ? file.length : 0)
+                .sum();
+        return Duration.ofMillis(4 * bytes / MIN_BYTES_PER_MILLI);
     }
 
     private static void sleepOrThrow(long deadline, EngineException lastError) {

@@ -4,6 +4,7 @@ import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -27,6 +28,12 @@ public final class MemberTls {
     private static final Logger LOG = LoggerFactory.getLogger(MemberTls.class);
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
+    /**
+     * In order of preference. Until the optimizing compiler has run, the JDK's AES-GCM manages about 12 MB/s and ChaCha20
+     * 65 MB/s. With AES, one large entry occupied the network threads for long enough to miss heartbeats.
+     */
+    private static final List<String> CIPHER_SUITES = List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_128_GCM_SHA256");
+
     private MemberTls() {}
 
     /** @param group supplies the current member certificates; the same instance until they change */
@@ -41,6 +48,7 @@ public final class MemberTls {
                         .setMutualTls(true)
                         .setSslProvider(SslProvider.JDK)
                         .setProtocols("TLSv1.3")
+                        .setCipherSuites(CIPHER_SUITES)
                         .build());
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters, (server, types) -> server.intercept(new MemberAuthInterceptor(group)));
