@@ -12,7 +12,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,9 +19,12 @@ import java.util.stream.Stream;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.testkit.GeneratedPage;
 import org.chancery.testkit.Suite;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the unpacked distribution outside the repository, on a runtime without development tools. */
 @Tag(Suite.INTEROP)
@@ -33,13 +35,17 @@ class DistributionIT {
     private static final String JRE_MODULES = "java\\.se|jdk\\.(charsets|crypto\\..*|httpserver|localedata|management"
             + "|naming\\.dns|net|security\\.auth|unsupported|zipfs)";
 
+    private static final int PACKS_PER_RUN = 7;
+
     @TempDir
-    private Path directory;
+    private static Path directory;
 
-    private Path javaHome = JDK;
+    private static Path chancery;
 
-    @Test
-    void runsANodeAndVerifiesItsReceipt() throws Exception {
+    private static Path javaHome = JDK;
+
+    @BeforeAll
+    static void install() throws Exception {
         run(0, GeneratedPage.repositoryRoot().resolve("chancery"), "dist", "--no-build", "--output", directory);
         run(0, "tar", "-xzf", find("chancery-*.tar.gz"), "--strip-components=1");
         assertThat(directory.resolve("LICENSE")).exists();
@@ -48,7 +54,7 @@ class DistributionIT {
                 .contains("CycloneDX", "pkg:maven/org.apache.ratis/ratis-server@")
                 .doesNotContain("pkg:maven/org.junit");
         assertThat(directory.resolve("bin/chancery.cmd")).exists();
-        Path chancery = Files.createSymbolicLink(directory.resolve("link"), Path.of("bin/chancery"));
+        chancery = Files.createSymbolicLink(directory.resolve("link"), Path.of("bin/chancery"));
         Path verifier = find("chancery-verifier-*.jar");
         assertThat(Files.size(verifier)).isLessThan(1_000_000);
         assertThat(run(0, JDK.resolve("bin/jdeps"), "--missing-deps", verifier)).isBlank();
@@ -59,23 +65,38 @@ class DistributionIT {
         Path java = javaHome.resolve("bin/java");
         assertThat(run(0, java, "--list-modules")).doesNotContain("jdk.compiler");
         assertThat(run(0, chancery, "--version")).matches("Chancery \\d\\S+\\s");
+    }
 
-        try (DirectoryStream<Path> packs = Files.newDirectoryStream(
-                GeneratedPage.repositoryRoot().resolve("process-models"),
-                pack -> Files.exists(pack.resolve("pack.json")))) {
-            List<Path> all = new ArrayList<>();
-            packs.forEach(all::add);
-            Object[] command = Stream.concat(Stream.of(chancery, "service", "test"), all.stream())
-                    .toArray();
-            String output = run(0, command);
-            assertThat(output).doesNotContain(" INFO ", ".bpmn: warning: No scenario");
-            assertThat(output.lines())
-                    .filteredOn(line -> line.contains(" 0 failed"))
-                    .isNotEmpty()
-                    .hasSameSizeAs(all);
+    /** In groups, because all packs together come close to the time limit of one test. */
+    static Stream<List<Path>> packGroups() throws IOException {
+        try (Stream<Path> entries = Files.list(GeneratedPage.repositoryRoot().resolve("process-models"))) {
+            List<Path> all = entries.filter(pack -> Files.exists(pack.resolve("pack.json")))
+                    .sorted()
+                    .toList();
+            return Stream.iterate(0, first -> first < all.size(), first -> first + PACKS_PER_RUN)
+                    .map(first -> all.subList(first, Math.min(all.size(), first + PACKS_PER_RUN)));
         }
+    }
 
-        String receipt = receiptFromNewNode(chancery);
+    @ParameterizedTest(name = "group {index}")
+    @MethodSource("packGroups")
+    void shippedPacksPassTheirScenarios(List<Path> packs) throws Exception {
+        String output = run(
+                0,
+                Stream.concat(Stream.of(chancery, "service", "test"), packs.stream())
+                        .toArray());
+
+        assertThat(output).doesNotContain(" INFO ", ".bpmn: warning: No scenario");
+        assertThat(output.lines())
+                .filteredOn(line -> line.contains(" 0 failed"))
+                .hasSameSizeAs(packs);
+    }
+
+    @Test
+    void runsANodeAndVerifiesItsReceipt() throws Exception {
+        Path java = javaHome.resolve("bin/java");
+        Path verifier = find("chancery-verifier-*.jar");
+        String receipt = receiptFromNewNode();
         Files.writeString(directory.resolve("valid"), receipt);
         Files.writeString(directory.resolve("altered"), receipt.replaceFirst("\"v\":", "\"w\":"));
         assertThat(run(0, chancery, "verify", "valid", "--policy", POLICY))
@@ -93,7 +114,7 @@ class DistributionIT {
                 .collect(Collectors.joining(","));
     }
 
-    private String receiptFromNewNode(Path chancery) throws Exception {
+    private String receiptFromNewNode() throws Exception {
         int port = PortAllocator.next();
         Path log = directory.resolve("node.log");
         Process node = process(chancery, "run", "--empty", "--port", port)
@@ -117,20 +138,20 @@ class DistributionIT {
         }
     }
 
-    private Path find(String glob) throws IOException {
+    private static Path find(String glob) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
             return files.iterator().next();
         }
     }
 
-    private String run(int expectedExitCode, Object... command) throws Exception {
+    private static String run(int expectedExitCode, Object... command) throws Exception {
         Process process = process(command).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isEqualTo(expectedExitCode);
         return output;
     }
 
-    private ProcessBuilder process(Object... command) {
+    private static ProcessBuilder process(Object... command) {
         ProcessBuilder builder =
                 new ProcessBuilder(Stream.of(command).map(String::valueOf).toList());
         builder.environment().keySet().retainAll(Set.of("PATH"));
