@@ -8,7 +8,7 @@ public final class AlertConformance implements ConformanceExtension {
 
     private static final String WITHOUT_CASE = """
             alert-raised alert-joined alert-assigned alert-silenced alert-acknowledged alert-escalated alert-cleared
-            alert-overdue alert-lapsed alert-case-joined alert-dismissed""";
+            alert-overdue alert-lapsed alert-case-joined alert-dismissed alerts-delivered shifts-added shifts-removed""";
 
     @Override
     public Set<String> nonFlowTransitions() {

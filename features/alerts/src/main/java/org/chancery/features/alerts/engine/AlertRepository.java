@@ -34,6 +34,10 @@ public record AlertRepository(Connection connection) {
         return read(END_OF_TIME, "a.AUDIENCE_ = '' and a.CLEARED_AT_ is null");
     }
 
+    List<AlertHistory> findClearedInCitySince(Instant since) {
+        return read(END_OF_TIME, "a.AUDIENCE_ = '' and a.CLEARED_AT_ > ?", since);
+    }
+
     List<AlertHistory> findActive(String rule, String subject) {
         return readAll(Jdbc.strings(
                 connection,

@@ -6,6 +6,7 @@ import org.chancery.engine.module.ModuleContext;
 import org.chancery.engine.module.ServiceExtension;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertWriter;
+import org.chancery.features.alerts.OnCallService;
 import org.chancery.features.alerts.conformance.AlertConformance;
 
 /** Connects alerts to the engine. */
@@ -21,6 +22,7 @@ public final class AlertsModule implements ServiceExtension {
         DefaultAlertService alerts = new DefaultAlertService(c);
         c.services().register(AlertService.class, alerts);
         c.services().register(AlertWriter.class, alerts::writeBatch);
+        c.services().register(OnCallService.class, new DefaultOnCallService(c.transactions(), c.clock()));
         if (c.shard().isMain()) {
             c.leaderTasks().addAll(List.of(alerts::escalateOverdue, alerts::clearSettled));
         }

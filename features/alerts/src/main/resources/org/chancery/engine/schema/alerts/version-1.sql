@@ -44,3 +44,22 @@ create table CH_ALERT_STEP (
     primary key (ALERT_, ORDINAL_)
 );
 create index CH_ALERT_STEP_DETAIL on CH_ALERT_STEP (DETAIL_);
+
+-- The rota of the city's operators. LEVEL_ is PRIMARY or BACKUP.
+create table CH_ON_CALL_SHIFT (
+    ID_ varchar(64) not null,
+    PERSON_ varchar(255) not null,
+    LEVEL_ varchar(16) not null,
+    FROM_ bigint not null,
+    UNTIL_ bigint not null,
+    primary key (ID_)
+);
+
+-- The steps that were sent to a person, or to the webhook if PERSON_ is empty. It holds no addresses.
+create table CH_ALERT_DELIVERY (
+    ALERT_ varchar(64) not null,
+    ORDINAL_ bigint not null,
+    PERSON_ varchar(255) not null,
+    AT_ bigint not null,
+    primary key (ALERT_, ORDINAL_, PERSON_)
+);
