@@ -142,7 +142,7 @@ export class Report {
         [say('reading.attribute'), code(reading.attribute)],
         [say('reading.value'), reading.value],
         [say('reading.at'), this.measuredAt(reading)],
-        [say('reading.sequence'), reading.sequence],
+        [say('reading.sequence'), reading.sequence === '0' ? say('reading.gateway') : reading.sequence],
         [say('reading.quality'), quality.startsWith('quality.') ? reading.quality : quality],
       ]),
     ];

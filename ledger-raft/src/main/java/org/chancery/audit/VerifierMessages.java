@@ -166,7 +166,7 @@ final class VerifierMessages {
     private String reading(ReceiptReading reading) {
         String quality = label("quality.", reading.quality());
         return format(
-                        "valid.reading",
+                        reading.sequence() == ReceiptReading.UNSIGNED ? "valid.reading.gateway" : "valid.reading",
                         reading.device(),
                         reading.attribute(),
                         reading.value(),
