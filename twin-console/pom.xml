@@ -97,22 +97,8 @@
       <artifactId>angus-mail</artifactId>
     </dependency>
     <dependency>
-      <!-- An independent mail server; Apache-2.0 -->
       <groupId>com.icegreen</groupId>
       <artifactId>greenmail</artifactId>
-      <version>2.1.13</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- the same classes as angus-mail -->
-        <exclusion>
-          <groupId>org.eclipse.angus</groupId>
-          <artifactId>jakarta.mail</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>junit</groupId>
-          <artifactId>junit</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.github.openhtmltopdf</groupId>

@@ -88,7 +88,7 @@ public final class ChanceryCommand {
                 .addSubcommand(
                         new CommandLine(new FederationCommand.Parent()).addSubcommand(new FederationCommand(terminal)));
         for (CommandExtension feature : ServiceLoader.load(CommandExtension.class)) {
-            feature.parent().map(cli.getSubcommands()::get).orElse(cli).addSubcommand(feature.createCommand());
+            feature.parent().map(cli.getSubcommands()::get).orElse(cli).addSubcommand(feature.createCommand(terminal));
         }
         return cli.addSubcommand(new HelpCommand())
                 .registerConverter(LogKeyAdmin.Officer.class, KeysCommand::parseOfficer)

@@ -21,19 +21,19 @@ import org.springframework.core.NestedExceptionUtils;
  * @param locale the language of messages: Chinese or, for any other locale, English
  * @param password supplies the password, or empty if the user cannot be prompted
  */
-record CliTerminal(
+public record CliTerminal(
         Locale locale,
         PrintStream out,
         PrintStream err,
         Map<String, String> environment,
         Supplier<Optional<String>> password) {
 
-    CliTerminal {
+    public CliTerminal {
         locale = locale.getLanguage().equals("zh") ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
     }
 
     /** Returns this process's terminal. */
-    static CliTerminal system() {
+    public static CliTerminal system() {
         return new CliTerminal(
                 Locale.getDefault(),
                 new PrintStream(System.out, true, StandardCharsets.UTF_8),

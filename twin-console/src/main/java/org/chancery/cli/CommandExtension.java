@@ -10,7 +10,7 @@ import picocli.CommandLine;
 public interface CommandExtension {
 
     /** Creates the command. It writes to its command line's streams, and throws {@link CommandFailedException}. */
-    CommandLine createCommand();
+    CommandLine createCommand(CliTerminal terminal);
 
     /** Returns the name of the built-in command below which it goes; by default none. */
     default Optional<String> parent() {

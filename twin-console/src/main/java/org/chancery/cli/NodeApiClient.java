@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * An HTTP client with which commands call a running node's API as one user, and its options. A request that fails or is
  * rejected throws {@link CommandFailedException}.
  */
-final class NodeApiClient {
+public final class NodeApiClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -50,7 +50,7 @@ final class NodeApiClient {
 
     private final Duration timeout;
 
-    NodeApiClient(CliTerminal terminal) {
+    public NodeApiClient(CliTerminal terminal) {
         this(terminal, TIMEOUT);
     }
 
@@ -104,8 +104,12 @@ final class NodeApiClient {
     }
 
     JsonNode post(String path, Map<String, Object> body) throws InterruptedException {
-        HttpRequest.BodyPublisher json =
-                HttpRequest.BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body));
+        return post(path, JsonMapper.shared().writeValueAsBytes(body));
+    }
+
+    /** Sends JSON, and returns the body of a response with status 200. */
+    public JsonNode post(String path, byte[] body) throws InterruptedException {
+        HttpRequest.BodyPublisher json = HttpRequest.BodyPublishers.ofByteArray(body);
         return send(path, HttpRequest.newBuilder().POST(json).header("Content-Type", "application/json"));
     }
 

@@ -1,4 +1,4 @@
-// The client side of TaskDraftControl and DocumentUploadField.
+// The client side of TaskDraftControl and FileUploadField.
 (() => {
   if (customElements.get('chancery-draft')) return;
 

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.cli.CliTerminal;
 import org.chancery.console.api.LogKeyFile;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.features.voting.belenios.Ballot;
@@ -133,8 +134,9 @@ public final class VotingBench {
             Files.writeString(policy, new LogKeyFile(keys, any -> Optional.empty()).policy());
         }
         long start = System.nanoTime();
-        int exitCode =
-                new VerifyElectionCommand().createCommand().execute(file.toString(), "--policy", policy.toString());
+        int exitCode = new VerifyElectionCommand()
+                .createCommand(CliTerminal.system())
+                .execute(file.toString(), "--policy", policy.toString());
         System.out.printf("verified %.0f MB offline in %.0f s%n", Files.size(file) / 1e6, Timing.secondsSince(start));
 
         BulletinBoard board = BoardFile.open(file).replay();

@@ -26,6 +26,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bouncycastle.cert.X509CertificateHolder;
+import org.chancery.cli.CliTerminal;
 import org.chancery.engine.Actor;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.features.attestations.cli.DossierCommand;
@@ -86,7 +87,8 @@ class DossierInteropIT {
 
     private static String verifyWithOurCommand(Path container, int exitCode) {
         StringWriter out = new StringWriter();
-        CommandLine command = new DossierCommand().createCommand().setOut(new PrintWriter(out, true));
+        CommandLine command =
+                new DossierCommand().createCommand(CliTerminal.system()).setOut(new PrintWriter(out, true));
         assertThat(command.execute(
                         "verify",
                         container.toString(),

@@ -42,6 +42,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.chancery.engine.WebhookSigner;
 import org.chancery.engine.json.JsonCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -206,7 +207,7 @@ public final class HttpTransport {
                     case BEARER -> builder.header("Authorization", "Bearer " + secret());
                     case OAUTH2 -> builder.header("Authorization", "Bearer " + token(request.timeout()));
                     case WEBHOOK ->
-                        WebhookSignatures.sign(secret(), request.id(), Instant.now(), request.body())
+                        WebhookSigner.sign(secret(), request.id(), Instant.now(), request.body())
                                 .forEach(builder::header);
                 }
             } catch (IllegalArgumentException quotesTheSecret) {

@@ -10,14 +10,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.ledger.Sha256;
 
 /**
- * The signatures of <a href="https://www.standardwebhooks.com">Standard Webhooks</a> 1.0. Outbound requests have its HMAC
- * ({@code v1}). Inbound ones need its Ed25519 signature ({@code v1a}), which an auditor can check later.
+ * Verifies <a href="https://www.standardwebhooks.com">Standard Webhooks</a> 1.0. Inbound requests need
+ * its Ed25519 signature ({@code v1a}), which an auditor can check later.
  */
 public final class WebhookSignatures {
 
@@ -28,20 +26,6 @@ public final class WebhookSignatures {
     private static final String KEY_PREFIX = "302a300506032b6570032100";
 
     private WebhookSignatures() {}
-
-    /** @param secret base64, optionally after {@code whsec_} */
-    static Map<String, String> sign(String secret, String id, Instant at, String body) {
-        String timestamp = String.valueOf(at.getEpochSecond());
-        byte[] mac = Sha256.hmac(
-                Base64.getDecoder().decode(secret.replaceFirst("^whsec_", "")), id + "." + timestamp + "." + body);
-        return Map.of(
-                "webhook-id",
-                id,
-                "webhook-timestamp",
-                timestamp,
-                "webhook-signature",
-                "v1," + Base64.getEncoder().encodeToString(mac));
-    }
 
     /** Returns empty unless the text is {@code whpk_} and 32 bytes in base64. */
     public static Optional<PublicKey> parseKey(String text) {

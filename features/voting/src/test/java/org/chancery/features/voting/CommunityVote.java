@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.chancery.cli.CliTerminal;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -156,7 +157,7 @@ record CommunityVote(Engine engine, String number, String id) {
     static Verdict verify(Object... arguments) {
         StringWriter output = new StringWriter();
         int exitCode = new VerifyElectionCommand()
-                .createCommand()
+                .createCommand(CliTerminal.system())
                 .setOut(new PrintWriter(output))
                 .execute(Stream.of(arguments).map(String::valueOf).toArray(String[]::new));
         return new Verdict(exitCode, output.toString());

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.openssl.PEMParser;
+import org.chancery.cli.CliTerminal;
 import org.chancery.cli.CommandExtension;
 import org.chancery.cli.CommandFailedException;
 import org.chancery.cli.ExitCodes;
@@ -33,7 +34,7 @@ public final class DossierCommand implements CommandExtension {
     private CommandSpec spec;
 
     @Override
-    public CommandLine createCommand() {
+    public CommandLine createCommand(CliTerminal terminal) {
         return new CommandLine(this);
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.chancery.cli.CliTerminal;
 import org.chancery.cli.CommandExtension;
 import org.chancery.cli.CommandFailedException;
 import picocli.CommandLine;
@@ -23,7 +24,7 @@ public final class ExchangeCommand implements CommandExtension {
     private CommandSpec spec;
 
     @Override
-    public CommandLine createCommand() {
+    public CommandLine createCommand(CliTerminal terminal) {
         return new CommandLine(this);
     }
 

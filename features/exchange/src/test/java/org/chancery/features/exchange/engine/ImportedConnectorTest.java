@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
+import org.chancery.cli.CliTerminal;
 import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInputValidator;
 import org.chancery.engine.json.JsonCodec;
@@ -95,7 +96,7 @@ class ImportedConnectorTest {
     private Connector importOperation(String operation) throws IOException {
         StringWriter out = new StringWriter();
         CommandLine command = new ExchangeCommand()
-                .createCommand()
+                .createCommand(CliTerminal.system())
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(new StringWriter()));
         new CommandLine.RunLast()

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.concurrent.Callable;
 import org.chancery.audit.VerifyCommand;
+import org.chancery.cli.CliTerminal;
 import org.chancery.cli.CommandExtension;
 import org.chancery.cli.CommandFailedException;
 import org.chancery.cli.ExitCodes;
@@ -67,7 +68,7 @@ public final class VerifyElectionCommand implements CommandExtension, Callable<I
             Locale.getDefault().getLanguage().equals("zh") ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
 
     @Override
-    public CommandLine createCommand() {
+    public CommandLine createCommand(CliTerminal terminal) {
         return new CommandLine(this);
     }
 
