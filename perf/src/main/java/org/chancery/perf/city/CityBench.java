@@ -113,12 +113,12 @@ public final class CityBench {
     }
 
     private static List<Trip> measuredTrips(SimulatedCity city) {
-        return city.trips().stream()
+        return city.trips(SyntheticCity.CORRIDOR).stream()
                 .filter(trip -> !trip.departure().isNegative())
                 .toList();
     }
 
-    private static double reportChange(String name, TripType type, List<Trip> without, List<Trip> with) {
+    static double reportChange(String name, TripType type, List<Trip> without, List<Trip> with) {
         double before = Trip.meanSeconds(without, type);
         double after = Trip.meanSeconds(with, type);
         System.out.printf(

@@ -23,6 +23,7 @@ import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
+import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.SimulationSetup;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinReadModel;
@@ -123,6 +124,10 @@ final class ClosedLoopRun implements AutoCloseable {
 
     Stream<CityCase> openCases(String service) {
         return cases.stream().filter(open -> open.service().equals(service));
+    }
+
+    NgsiService ngsi() {
+        return twin.ngsi();
     }
 
     TwinReadModel readModel() {

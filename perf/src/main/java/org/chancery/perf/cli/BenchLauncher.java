@@ -13,6 +13,7 @@ import org.chancery.perf.MachineInfo;
 import org.chancery.perf.alerts.AlertsBench;
 import org.chancery.perf.city.CityBench;
 import org.chancery.perf.city.IngestBench;
+import org.chancery.perf.city.NetworkBench;
 import org.chancery.perf.cluster.AgeBench;
 import org.chancery.perf.cluster.PeerBench;
 import org.chancery.perf.cluster.RestartBench;
@@ -102,6 +103,12 @@ public final class BenchLauncher {
     @Command
     int city(@Parameters(defaultValue = "5") int seeds, @Parameters(defaultValue = "1") int first) throws Exception {
         return reportTargets(CityBench.run(seeds, first));
+    }
+
+    @Command
+    int network(@Parameters(index = "0") int seeds, @Parameters(index = "1..*", arity = "2..*") List<Path> files)
+            throws Exception {
+        return reportTargets(NetworkBench.run(seeds, files));
     }
 
     @Command

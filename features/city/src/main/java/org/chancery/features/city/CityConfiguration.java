@@ -1,5 +1,6 @@
 package org.chancery.features.city;
 
+import java.nio.file.Path;
 import java.time.Clock;
 import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectory;
@@ -46,7 +47,12 @@ class CityConfiguration {
                 .withRetention(city.retention())
                 .withZone(nodeProperties.zone());
         if (city.simulated()) {
-            config = config.withSimulation(new SimulationSetup(city.seed(), city.sensors(), true, true));
+            config = config.withSimulation(new SimulationSetup(
+                    city.seed(),
+                    city.sensors(),
+                    true,
+                    true,
+                    city.scenario().stream().map(Path::of).toList()));
         }
         return TwinNode.start(config, engine);
     }

@@ -9,10 +9,12 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.console.security.FeatureApi;
+import org.chancery.console.security.SecurityConfiguration;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.shell.NavigationItem.Group;
@@ -23,9 +25,15 @@ import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.console.dashboard.CaseEvidenceController;
 import org.chancery.features.city.console.dashboard.CaseEvidencePanel;
 import org.chancery.features.city.console.dashboard.CityAttentionLink;
+import org.chancery.features.city.console.importer.CityImportView;
+import org.chancery.features.city.console.oncall.OnCallView;
+import org.chancery.features.city.twin.HttpIngestService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.MediaType;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
 
 /** Connects the city to the console, whether or not the twin is enabled. */
 @Configuration(proxyBeanMethods = false)
@@ -47,14 +55,32 @@ record CityConsoleModule(
                 List.of(MediaType.valueOf("application/*+json")));
     }
 
+    /** Devices have no accounts. The twin checks their credentials, as it does for MQTT. */
+    @Bean
+    @Order(0)
+    static SecurityFilterChain deviceFilterChain(HttpSecurity http) throws Exception {
+        return SecurityConfiguration.permitAll(http.securityMatcher(HttpIngestService.PATH));
+    }
+
     @Override
     public List<NavigationItem> navigationItems() {
-        return List.of(
+        List<NavigationItem> items = new ArrayList<>(List.of(
                 new NavigationItem("city.title", "city", Group.WORK, "map", Set.of(CITY_OPERATOR), -1),
                 new NavigationItem(
                         "city.title", "city", Group.SUPERVISION, "map", Set.of(ANALYST, AUDITOR, ADMINISTRATOR), -1),
                 new NavigationItem(
-                        "devices.title", "devices", Group.TRUST, "key", Set.of(CITY_OPERATOR, AUDITOR, ADMINISTRATOR)));
+                        "devices.title",
+                        "devices",
+                        Group.TRUST,
+                        "key",
+                        Set.of(CITY_OPERATOR, AUDITOR, ADMINISTRATOR))));
+        if (settings.enabled()) {
+            items.add(new NavigationItem(
+                    "city.import.title", CityImportView.ROUTE, Group.SUPERVISION, "map", Set.of(ADMINISTRATOR)));
+            items.add(new NavigationItem(
+                    "on-call.title", OnCallView.ROUTE, Group.WORK, "bell", Set.of(CITY_OPERATOR, ADMINISTRATOR)));
+        }
+        return items;
     }
 
     @Override

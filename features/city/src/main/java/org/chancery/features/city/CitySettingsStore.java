@@ -78,6 +78,13 @@ final class CitySettingsStore implements ApplicationListener<ApplicationEnvironm
                 chancery.city.seed=%s
                 chancery.city.sensors=%s
                 """.formatted(city.simulated(), city.seed(), city.sensors());
+        for (int i = 0; i < city.scenario().size(); i++) { // or a restart would add the town to the imported city
+            settings += "chancery.city.scenario[" + i + "]="
+                    + Path.of(city.scenario().get(i))
+                            .toAbsolutePath()
+                            .toString()
+                            .replace("\\", "\\\\") + "\n";
+        }
         Path file = directory.resolve(FILE);
         try {
             // Write only on change: a node must be able to start on a full disk.

@@ -45,6 +45,17 @@ public record CityEntity(String id, String type, Map<String, EntityAttribute> at
         return with(name, new EntityAttribute.Relationship(List.copyOf(ids), Map.of()));
     }
 
+    /** Sets a relationship, or removes it if there are no ids. */
+    public CityEntity withLinks(String name, List<String> ids) {
+        return ids.isEmpty() ? without(name) : withRelationship(name, ids);
+    }
+
+    public CityEntity without(String name) {
+        Map<String, EntityAttribute> all = new LinkedHashMap<>(attributes);
+        all.remove(name);
+        return new CityEntity(id, type, all);
+    }
+
     public Optional<Object> value(String name) {
         return attributes.get(name) instanceof EntityAttribute.Property it ? Optional.of(it.value()) : Optional.empty();
     }

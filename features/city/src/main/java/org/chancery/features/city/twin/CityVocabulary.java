@@ -1,5 +1,8 @@
 package org.chancery.features.city.twin;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
 /** The city's entity types and attribute names. {@code shapes/city.ttl} defines what each type requires. */
 public final class CityVocabulary {
 
@@ -43,6 +46,9 @@ public final class CityVocabulary {
     /** The terminal of the agency that carries out a {@link #MEASURE}; reports and accepts {@link #REGIME}. */
     public static final String POST = "Post";
 
+    /** Sends its own JSON for devices that cannot sign, as its {@link #MAPPING} declares. Its name is its login. */
+    public static final String GATEWAY = "Gateway";
+
     public static final String PARCEL = "Parcel";
 
     public static final String BUILDING = "Building";
@@ -73,6 +79,9 @@ public final class CityVocabulary {
     /** The signal at a road's end. */
     public static final String ENDS_AT = "signal";
 
+    /** The roads that a vehicle may take after a road. */
+    public static final String NEXT_ROADS = "nextRoads";
+
     /** The building of a school or a company. */
     public static final String IN_BUILDING = "building";
 
@@ -82,6 +91,9 @@ public final class CityVocabulary {
     /** The company that holds a licence. */
     public static final String HOLDER = "holder";
 
+    /** Where a gateway's messages have the device, the time and the values. */
+    public static final String MAPPING = "mapping";
+
     public static final String OBSERVES = "observes";
 
     /** Devices that are expected to report similar values. */
@@ -89,6 +101,21 @@ public final class CityVocabulary {
 
     /** True for a detector where traffic enters the corridor. */
     public static final String ENTRY = "entry";
+
+    /** The seconds of each cycle that a signal's peak programme moves from other traffic to its corridor. */
+    public static final String EXTRA_GREEN = "extraGreen";
+
+    /** The roads along which a sign diverts traffic, from the one that it {@link #OBSERVES} back to the corridor. */
+    public static final String DIVERSION = "diversion";
+
+    /** The SUMO ids of the lanes that are closed unless a bus line has priority. */
+    public static final String PRIORITY_LANES = "priorityLanes";
+
+    /** What obstructs a road: none, accident, roadworks. */
+    public static final String INCIDENT = "incident";
+
+    /** The weather on a corridor: clear, rain, fog, snow. */
+    public static final String WEATHER = "weather";
 
     /** In km/h. */
     public static final String SPEED_LIMIT = "speedLimit";
@@ -100,7 +127,10 @@ public final class CityVocabulary {
     /** The height of a building, in metres. */
     public static final String HEIGHT = "height";
 
-    /** The use of a parcel or building: dwelling, commerce, industry, site, public, park. */
+    /** The registered area of a parcel, in square metres. */
+    public static final String AREA = "area";
+
+    /** The use of a parcel or building: dwelling, commerce, industry, site, public, park, farmland. */
     public static final String USE = "use";
 
     /** A company's sector: manufacturing, construction, catering, retail, services. */
@@ -112,7 +142,7 @@ public final class CityVocabulary {
     public static final String CREDIT_CODE = "creditCode";
 
     public static final String BUSINESS_SCOPE = "businessScope";
-    /** The register that lists a licence. */
+    /** The register that lists a licence or a parcel. */
     public static final String REGISTER = "register";
     /** The key of the service that granted a licence. */
     public static final String GRANTED_UNDER = "grantedUnder";
@@ -174,5 +204,15 @@ public final class CityVocabulary {
     /** Builds an NGSI-LD id such as {@code urn:ngsi-ld:Road:A0B0}. */
     public static String id(String type, String name) {
         return "urn:ngsi-ld:" + type + ":" + name;
+    }
+
+    /** Builds an id from another system's key. Bytes that a device id may not contain are written as {@code ~XX}. */
+    public static String idFromKey(String type, String key) {
+        return id(
+                type,
+                URLEncoder.encode(key, StandardCharsets.UTF_8)
+                        .replace("+", "%20")
+                        .replace("*", "%2A")
+                        .replace('%', '~'));
     }
 }

@@ -40,6 +40,9 @@ public interface DigitalTwin {
     /** Returns the NGSI-LD API, which takes the actor with each request. */
     NgsiService ngsi();
 
+    /** Returns the endpoint for gateways that use HTTP, which takes their credentials with each message. */
+    HttpIngestService httpIngest();
+
     IngestService.Status ingestStatus(Actor actor);
 
     TrafficForecastService forecasts(Actor actor);

@@ -16,6 +16,15 @@ public interface NgsiService {
 
     String ROOT = "/ngsi-ld/v1";
 
+    /** The most entities in a city. */
+    int MAX_ENTITIES = 200_000;
+
+    /** The most entities in one batch operation. */
+    int MAX_BATCH_SIZE = 1000;
+
+    /** The most positions in one geometry. */
+    int MAX_POSITIONS = 1000;
+
     /** Longer bodies are rejected, so a caller needs to read at most one byte more than this. */
     int MAX_BODY_BYTES = 1024 * 1024;
 
@@ -36,7 +45,7 @@ public interface NgsiService {
     /** @param by a person's pseudonym */
     record Write(String by, Instant at) {}
 
-    /** @param topology the last change reserved for administrators: links, reporting period, creation or deletion */
+    /** @param topology the last change of links, reporting period, creation or deletion */
     record Authorship(Optional<Write> last, Optional<Write> topology) {}
 
     /** Returns the public {@code @context} named {@code core} or {@code city}. */
@@ -59,7 +68,13 @@ public interface NgsiService {
      * @param target the path and query after it, still percent-encoded
      * @param headers keyed by lower-case name
      */
-    record Request(String method, String site, String target, Map<String, String> headers, byte[] body) {}
+    record Request(String method, String site, String target, Map<String, String> headers, byte[] body) {
+
+        /** Creates a request from within this process. */
+        public static Request json(String method, String target, byte[] body) {
+            return new Request(method, "", target, Map.of("content-type", "application/json"), body);
+        }
+    }
 
     /** @param body empty if there is none */
     record Response(int status, Map<String, String> headers, String body) {}

@@ -1,5 +1,8 @@
 package org.chancery.features.city.twin;
 
+import java.nio.file.Path;
+import java.util.List;
+
 /**
  * The parameters of a simulated city.
  *
@@ -7,5 +10,11 @@ package org.chancery.features.city.twin;
  * @param sensors the number of devices
  * @param congested whether rush-hour demand exceeds the capacity of the normal signal programme
  * @param live whether the simulation runs in real time; otherwise the caller must call {@link #step}
+ * @param scenario SUMO files whose traffic runs on the imported roads; empty for the generated town
  */
-public record SimulationSetup(long seed, int sensors, boolean congested, boolean live) {}
+public record SimulationSetup(long seed, int sensors, boolean congested, boolean live, List<Path> scenario) {
+
+    public SimulationSetup(long seed, int sensors, boolean congested, boolean live) {
+        this(seed, sensors, congested, live, List.of());
+    }
+}

@@ -17,8 +17,8 @@ public interface TrafficForecastService {
         C
     }
 
-    /** Mean trip times in seconds, including the wait to enter: along the corridor, across it, and by bus. */
-    record Outcome(Plan plan, double corridor, double cross, double bus) {}
+    /** Mean trip times in seconds, including the wait to enter: along the corridor, across it, by bus, and of all trips. */
+    record Outcome(Plan plan, double corridor, double cross, double bus, double overall) {}
 
     /** The source of the twin's traffic data. */
     enum Source {

@@ -14,15 +14,8 @@ class CityFrameRateIT extends CityDashboardFixture {
 
     private static final int SENSORS = Integer.getInteger("chancery.sensors", 10_000);
 
-    @Test
-    void firstPaintAndFramesWhilePanning() {
-        city.generate(SENSORS);
-        Page page = openAs("auditor", "en");
-        for (String query : List.of("layer=traffic", "layer=energy")) {
-            city.report(0, 1);
-            page.navigate("city?" + query);
-            assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
-            System.out.printf("city, %s sensors, %s: %s%n", SENSORS, query, page.evaluate("""
+    /** Pans the map for six seconds, and describes how fast it was drawn. */
+    static final String MEASURE = """
                     async () => {
                       const at = (name) => Math.round(performance.getEntriesByName(name)[0].startTime);
                       const { map } = document.querySelector('city-stage').city;
@@ -37,7 +30,17 @@ class CityFrameRateIT extends CityDashboardFixture {
                       const gl = map.getCanvas().getContext('webgl2');
                       const renderer = gl.getParameter(gl.getExtension('WEBGL_debug_renderer_info').UNMASKED_RENDERER_WEBGL);
                       return `first paint ${at('first-contentful-paint')} ms, map ${at('city-drawn')} ms, ${rate} frames/s on ${renderer}`;
-                    }"""));
+                    }""";
+
+    @Test
+    void firstPaintAndFramesWhilePanning() {
+        city.generate(SENSORS);
+        Page page = openAs("auditor", "en");
+        for (String query : List.of("layer=traffic", "layer=energy")) {
+            city.report(0, 1);
+            page.navigate("city?" + query);
+            assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
+            System.out.printf("city, %s sensors, %s: %s%n", SENSORS, query, page.evaluate(MEASURE));
         }
     }
 }

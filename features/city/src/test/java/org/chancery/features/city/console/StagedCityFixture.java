@@ -105,10 +105,10 @@ final class StagedCityFixture {
         @Override
         public List<Outcome> compare(String corridor, Duration horizon) {
             return List.of(
-                    new Outcome(Plan.NONE, 750, 180, 690),
-                    new Outcome(Plan.A, 390, 184, 410),
-                    new Outcome(Plan.B, 375, 186, 320),
-                    new Outcome(Plan.C, 430, 215, 335));
+                    new Outcome(Plan.NONE, 750, 180, 690, 465),
+                    new Outcome(Plan.A, 390, 184, 410, 287),
+                    new Outcome(Plan.B, 375, 186, 320, 280),
+                    new Outcome(Plan.C, 430, 215, 335, 322));
         }
     }
 

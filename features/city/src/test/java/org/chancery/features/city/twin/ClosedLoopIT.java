@@ -162,7 +162,7 @@ class ClosedLoopIT {
     }
 
     private static List<Trip> tripsAfterStart(SimulatedCity simulation) {
-        return simulation.trips().stream()
+        return simulation.trips(SyntheticCity.CORRIDOR).stream()
                 .filter(trip -> !trip.departure().isNegative())
                 .toList();
     }

@@ -2,6 +2,7 @@ package org.chancery.features.city.console.dashboard;
 
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import org.chancery.engine.UserAccount;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.alerts.Audience;
+import org.chancery.features.alerts.OnCallService;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 
 /** Shows an alert: the measurement, the available actions, its history and its captured evidence. */
@@ -78,8 +80,25 @@ class AlertPanel extends CityDetailPanel {
                         alerts().history(context.actor(), id).stream()
                                 .filter(step -> view.situation().hasOccurred(step.at()))
                                 .map(step -> step(view, step))
-                                .toList()));
+                                .toList()),
+                deliveries(view, id));
         return Optional.of(alert.subject());
+    }
+
+    private Div deliveries(CityViewModel view, String id) {
+        return section(
+                view.t("on-call.sent"),
+                context.engine().service(OnCallService.class).listDeliveries(context.actor(), id).stream()
+                        .filter(sent -> view.situation().hasOccurred(sent.at()))
+                        .map(sent -> Widgets.box(
+                                "city-pair",
+                                new Span(
+                                        sent.key().recipient().equals(OnCallService.WEBHOOK)
+                                                ? view.t("on-call.webhook")
+                                                : view.formatter()
+                                                        .person(sent.key().recipient())),
+                                Widgets.span("hint", view.formatTime(sent.at()))))
+                        .toList());
     }
 
     private AlertService alerts() {

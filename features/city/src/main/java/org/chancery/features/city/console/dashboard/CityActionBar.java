@@ -99,7 +99,11 @@ class CityActionBar extends Div {
         form.add(new H3(context.formatter().t("city.act." + action.key())));
         actionForm.fields().forEach(form::add);
         form.add(Widgets.box("city-buttons", confirm, cancel));
-        actionForm.fields().getFirst().inputElement().executeJs("this.focus()");
+        actionForm.fields().stream()
+                .map(LabelledField::inputElement)
+                .findFirst()
+                .orElse(cancel.getElement())
+                .executeJs("this.focus()");
     }
 
     private void submit(Action action, Form filled) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ class CityEntityPanel extends CityDetailPanel {
     /** Larger groups are shown as a count that links to the table. */
     private static final int MAX_LISTED_PER_TYPE = 5;
 
+    private static final Set<String> NOT_CONTAINMENT =
+            Set.of(CityVocabulary.NEIGHBOURS, CityVocabulary.NEXT_ROADS, CityVocabulary.DIVERSION);
     private static final int MAX_LINKS = 12;
     private static final int MAX_ACCESSES = 20;
 
@@ -78,17 +81,21 @@ class CityEntityPanel extends CityDetailPanel {
                 .toList();
         DeviceStateRenderer device = new DeviceStateRenderer(view, context.readModel(), feature);
         Span kind = Widgets.span("tag", view.formatter().type(feature.type()));
+        TrafficPlanEditor editor = new TrafficPlanEditor(context, view, feature.entity());
         state.show(
                 Widgets.box("city-tags", kind, view.gradeBadge(feature)),
+                context.canAct(view) ? editor.guide() : new Div(),
                 device.stateTable(),
                 device.commands(),
                 section(view.t("city.entity.concerns"), concerns),
                 device.chartHeading());
         device.updateChart(chart);
         whatIf.show(view, feature, cases);
+        Optional<CityActionBar.Action> openCase =
+                CityActionBar.openCaseAction(context, feature, whatIf.summary()).filter(any -> cases.isEmpty());
         actionBar.setActions(
-                context.canAct(view) && cases.isEmpty()
-                        ? CityActionBar.openCaseAction(context, feature, whatIf.summary()).stream()
+                context.canAct(view)
+                        ? Stream.concat(openCase.stream(), editor.actions(!cases.isEmpty()).stream())
                                 .toList()
                         : List.of());
         related.show(
@@ -192,7 +199,7 @@ class CityEntityPanel extends CityDetailPanel {
 
     private static boolean references(MapFeature other, String id) {
         return other.entity().attributes().entrySet().stream()
-                .anyMatch(attribute -> !attribute.getKey().equals(CityVocabulary.NEIGHBOURS)
+                .anyMatch(attribute -> !NOT_CONTAINMENT.contains(attribute.getKey())
                         && attribute.getValue() instanceof EntityAttribute.Relationship link
                         && link.objects().contains(id));
     }

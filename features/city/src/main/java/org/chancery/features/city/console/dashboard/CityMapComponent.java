@@ -70,8 +70,8 @@ class CityMapComponent extends ClientRenderedComponent {
         all.put("key", subject.orElse(""));
         all.put(
                 "geometry",
-                subject.flatMap(snapshot::feature)
-                        .flatMap(MapFeature::place)
+                TrafficPlanEditor.highlight(view)
+                        .or(() -> subject.flatMap(snapshot::feature).flatMap(MapFeature::place))
                         .map(GeoJsonBuilder::geometry)
                         .orElse(Map.of()));
         sendState(all);

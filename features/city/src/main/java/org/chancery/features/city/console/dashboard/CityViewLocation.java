@@ -37,6 +37,8 @@ record CityViewLocation(Map<Param, String> params) {
         READING,
         ALERT,
         CASE,
+        /** The road or sign at which the corridor or diversion that is being drawn starts. */
+        FROM,
         Q,
         TYPE,
         DISTRICT,

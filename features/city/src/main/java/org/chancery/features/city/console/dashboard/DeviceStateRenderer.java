@@ -143,7 +143,8 @@ final class DeviceStateRenderer {
     static Span qualityLabel(CityViewModel view, SensorReading reading) {
         Span label = Widgets.span(
                 reading.quality() == ReadingQuality.TRUSTED ? "hint" : "city-bad",
-                view.formatter().label("city.quality.", reading.quality()));
+                view.formatter().label("city.quality.", reading.quality())
+                        + (reading.isVouchedByGateway() ? " · " + view.t("city.reading.gateway") : ""));
         if (reading.quality() != ReadingQuality.TRUSTED) {
             label.getElement().setAttribute("data-icon", "warning");
         }

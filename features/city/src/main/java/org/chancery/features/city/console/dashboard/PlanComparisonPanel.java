@@ -119,7 +119,14 @@ class PlanComparisonPanel extends Div {
                 travelTimeCell(one.cross(), baseline.cross(), one == baseline),
                 travelTimeCell(one.bus(), baseline.bus(), one == baseline)));
         CityChart chart = new CityChart();
-        result.add(chart, rows);
+        result.add(
+                chart,
+                rows,
+                Widgets.hint(formatter.t(
+                        "city.what-if.overall",
+                        planName(best),
+                        Math.round(best.overall()),
+                        Math.round(baseline.overall()))));
         chart.showBars(
                 formatter,
                 formatter.unit(CityVocabulary.TRAVEL_TIME),

@@ -49,7 +49,11 @@ class ReadingProofPanel extends CityDetailPanel {
                                 view.formatter().value(reading.attribute(), reading.value()))
                         .addItem(view.t("city.reading.at"), view.formatter().dateTime(reading.at()))
                         .addItem(view.t("city.reading.quality"), DeviceStateRenderer.qualityLabel(view, reading))
-                        .addItem(view.t("city.reading.sequence"), String.valueOf(reading.sequence())),
+                        .addItem(
+                                view.t("city.reading.sequence"),
+                                reading.isVouchedByGateway()
+                                        ? view.t("city.reading.unsigned")
+                                        : String.valueOf(reading.sequence())),
                 new H3(view.t("city.proof")),
                 proof.<Component>map(file -> proofSection(view, reading, file))
                         .orElseGet(() -> Widgets.hint(view.t("city.proof.soon"))));

@@ -6,9 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.api.DeviceService.Credential;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 
 /** An in-memory cache of the active device keys. Thread-safe. */
 final class DeviceKeyCache {
@@ -35,6 +38,16 @@ final class DeviceKeyCache {
 
     Optional<EnrolledDevice> find(String id) {
         return Optional.ofNullable(enrolled.get(id));
+    }
+
+    /** Finds a device of a gateway by its id, or by the key from which its id was made. Empty if that is ambiguous. */
+    Optional<EnrolledDevice> findBehind(String gateway, String key) {
+        List<EnrolledDevice> found = Stream.concat(
+                        Stream.of(key), NgsiVocabulary.TYPES.stream().map(type -> CityVocabulary.idFromKey(type, key)))
+                .flatMap(id -> find(id).stream())
+                .filter(device -> device.gateway().equals(gateway))
+                .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
     /** Loads key changes from the engine. */

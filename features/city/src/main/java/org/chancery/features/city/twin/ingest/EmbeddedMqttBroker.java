@@ -28,6 +28,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.chancery.features.city.twin.IngestConfig;
 import org.chancery.features.city.twin.IngestConfig.Identity;
 
@@ -43,7 +44,12 @@ final class EmbeddedMqttBroker implements IngestBroker {
     private static final int MAX_CONNECTIONS_PER_LOGIN = 4;
 
     /** The dependencies shared by all connections. */
-    record Dependencies(DeviceKeyCache keys, IngestQueue queue, DeviceFaultThrottle faults, InstantSource clock) {}
+    record Dependencies(
+            DeviceKeyCache keys,
+            IngestQueue queue,
+            DeviceFaultThrottle faults,
+            InstantSource clock,
+            Predicate<String> hasMapping) {}
 
     private final Dependencies dependencies;
     private final Identity identity;

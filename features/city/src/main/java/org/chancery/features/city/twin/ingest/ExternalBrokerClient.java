@@ -133,8 +133,14 @@ final class ExternalBrokerClient implements IngestBroker {
                 ? topic.substring(DeviceMessage.UPLINK_TOPIC_PREFIX.length())
                 : "";
         boolean last = inFlight.incrementAndGet() >= MAX_IN_FLIGHT;
-        Delivery delivery =
-                new Delivery(sender, publish.getPayloadAsBytes(), false, connectionEpoch, clock.instant(), () -> {
+        Delivery delivery = new Delivery(
+                sender,
+                publish.getTopic().toString(),
+                publish.getPayloadAsBytes(),
+                false,
+                connectionEpoch,
+                clock.instant(),
+                () -> {
                     inFlight.decrementAndGet();
                     publish.acknowledge();
                 });

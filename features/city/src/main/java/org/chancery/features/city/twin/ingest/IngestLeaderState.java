@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.SensorReading;
@@ -16,12 +17,25 @@ import org.chancery.features.city.twin.ingest.IngestQueue.Delivery;
  * is discarded and rebuilt from the read model, as on any other node. Not thread-safe.
  */
 record IngestLeaderState(
-        DeviceKeyCache keys, DeviceFaultThrottle faults, ReportProcessor reports, DeviceCommandTracker commands) {
+        DeviceKeyCache keys,
+        Function<String, Optional<GatewayMapping>> mappings,
+        DeviceFaultThrottle faults,
+        ReportProcessor reports,
+        DeviceCommandTracker commands) {
 
     /** Converts publishes to readings and the events derived from them. */
     List<TwinEvent> process(List<Delivery> deliveries) {
         List<SensorReading> readings = new ArrayList<>();
         for (Delivery delivery : deliveries) {
+            Optional<GatewayMapping> mapping = Optional.of(delivery)
+                    .filter(Delivery::isJson)
+                    .map(this::enrolledSender)
+                    .filter(login -> !login.isEmpty())
+                    .flatMap(mappings);
+            if (mapping.isPresent()) {
+                readings.addAll(map(mapping.get(), delivery));
+                continue;
+            }
             for (String text : DeviceMessage.split(delivery.payload())) {
                 Optional<DeviceMessage.Signed> signed = DeviceMessage.parse(text);
                 if (signed.isEmpty()) {
@@ -37,6 +51,36 @@ record IngestLeaderState(
         List<TwinEvent> events = new ArrayList<>(assessed);
         events.addAll(reports.sequenceMarkers(assessed));
         return events;
+    }
+
+    private List<SensorReading> map(GatewayMapping mapping, Delivery delivery) {
+        List<GatewayMapping.MappedReport> mapped;
+        try {
+            mapped = mapping.apply(delivery);
+        } catch (IllegalArgumentException unreadable) {
+            recordMalformed(delivery, "mapping");
+            return List.of();
+        }
+        List<SensorReading> readings = new ArrayList<>();
+        for (GatewayMapping.MappedReport report : mapped) {
+            keys.findBehind(delivery.sender(), report.deviceKey())
+                    .ifPresentOrElse(
+                            device -> readings.addAll(reports.toReadings(device, report, delivery.arrivedAt())),
+                            () -> faults.record(
+                                    delivery.sender(),
+                                    IngestFault.Kind.UNKNOWN_DEVICE,
+                                    1,
+                                    Map.of(
+                                            "why",
+                                            "not-behind-gateway",
+                                            "id",
+                                            DeviceService.ID
+                                                            .matcher(report.deviceKey())
+                                                            .matches()
+                                                    ? report.deviceKey()
+                                                    : "")));
+        }
+        return readings;
     }
 
     private void dispatch(

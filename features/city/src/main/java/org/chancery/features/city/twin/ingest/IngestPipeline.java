@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -20,6 +21,7 @@ import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.DeviceCommandService;
 import org.chancery.features.city.twin.DeviceUplink;
+import org.chancery.features.city.twin.HttpIngestService;
 import org.chancery.features.city.twin.IngestConfig;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.IngestService;
@@ -103,7 +105,14 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
         broker = switch (config.broker()) {
             case IngestConfig.Embedded embedded ->
                 new EmbeddedMqttBroker(
-                        embedded, directory, new EmbeddedMqttBroker.Dependencies(keys, queue, faults, clock));
+                        embedded,
+                        directory,
+                        new EmbeddedMqttBroker.Dependencies(
+                                keys,
+                                queue,
+                                faults,
+                                clock,
+                                login -> findMapping(login).isPresent()));
             case IngestConfig.External external -> new ExternalBrokerClient(external, queue, faults, clock);
         };
     }
@@ -151,6 +160,15 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
         }
     }
 
+    private Optional<GatewayMapping> findMapping(String login) {
+        return GatewayMapping.find(readModel.now(), login);
+    }
+
+    /** Returns this node's endpoint for messages that arrive over HTTP. */
+    public HttpIngestService httpEndpoint() {
+        return new DefaultHttpIngestService(journal, keys, queue, this::findMapping, clock);
+    }
+
     private void run() {
         try {
             while (!closed) {
@@ -193,6 +211,7 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
             keys.refresh();
             leaderState = new IngestLeaderState(
                     keys,
+                    this::findMapping,
                     faults,
                     new ReportProcessor(readModel, faults, config),
                     new DeviceCommandTracker(readModel, keys, clock));
@@ -257,6 +276,7 @@ public final class IngestPipeline implements IngestService, DeviceCommandService
         return one instanceof SensorReading first
                 && next instanceof SensorReading second
                 && first.sequence() == second.sequence()
+                && !first.isVouchedByGateway()
                 && first.device().equals(second.device());
     }
 

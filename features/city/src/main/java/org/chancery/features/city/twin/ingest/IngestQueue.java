@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Holds publishes from arrival until commit. Capacity is counted in messages. Thread-safe. */
 final class IngestQueue {
@@ -26,17 +27,29 @@ final class IngestQueue {
      * One received publish.
      *
      * @param sender the authenticated login
+     * @param topic empty for HTTP
      * @param duplicate whether the DUP flag is set (MQTT 5, 3.3.1.1)
      * @param connectionEpoch changes whenever acknowledgements to this sender may have been lost
      * @param acknowledge may be called from any thread
      */
     record Delivery(
             String sender,
+            String topic,
             byte[] payload,
             boolean duplicate,
             long connectionEpoch,
             Instant arrivedAt,
             Runnable acknowledge) {
+
+        /** Returns whether the payload starts like JSON, which a signed message never does. */
+        boolean isJson() {
+            int first = IntStream.range(0, payload.length)
+                    .map(i -> payload[i])
+                    .filter(character -> !Character.isWhitespace(character))
+                    .findFirst()
+                    .orElse(0);
+            return first == '{' || first == '[';
+        }
 
         int messageCount() {
             int lines = 1;

@@ -37,7 +37,8 @@ import org.chancery.features.city.twin.ingest.IngestQueue.Delivery;
 
 /**
  * Handles one client of the {@link EmbeddedMqttBroker}, on the broker's thread. A client may publish to one topic and
- * subscribe to one, both named after its login. Section numbers refer to MQTT 5.
+ * subscribe to one, both named after its login. A gateway with a mapping may publish to any topic, since
+ * its topics are often fixed. Section numbers refer to MQTT 5.
  */
 final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessage> {
 
@@ -168,7 +169,8 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
         Optional<Disconnect> unsupported = MqttPackets.findUnsupportedFeature(publish, mqtt5);
         if (unsupported.isPresent()) {
             reject(IngestFault.Kind.MALFORMED, "packet", unsupported.get());
-        } else if (!publish.variableHeader().topicName().equals(DeviceMessage.UPLINK_TOPIC_PREFIX + login())) {
+        } else if (!publish.variableHeader().topicName().equals(DeviceMessage.UPLINK_TOPIC_PREFIX + login())
+                && !dependencies.hasMapping().test(login())) {
             reject(IngestFault.Kind.FORGED, "other-topic", Disconnect.NOT_AUTHORIZED);
         } else if (dependencies.queue().isOverflowing()) {
             dependencies.faults().record("", IngestFault.Kind.OVERLOAD, 0, Map.of("why", "turned-away"));
@@ -178,6 +180,7 @@ final class MqttConnectionHandler extends SimpleChannelInboundHandler<MqttMessag
             uncommitted++;
             Delivery delivery = new Delivery(
                     login(),
+                    publish.variableHeader().topicName(),
                     ByteBufUtil.getBytes(publish.payload()),
                     publish.fixedHeader().isDup(),
                     broker.disconnectCount(login()),

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.chancery.features.city.twin.IngestConfig;
@@ -18,11 +19,12 @@ import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.ingest.DeviceKeyCache.EnrolledDevice;
 import org.chancery.features.city.twin.ingest.IngestQueue.Delivery;
 import org.chancery.features.city.twin.quality.ReadingQualityAssessor;
+import org.chancery.ledger.ReceiptReading;
 
 /** Converts authenticated reports to readings. Not thread-safe; valid only while this node leads. */
 final class ReportProcessor {
 
-    private static final Pattern ATTRIBUTE_NAME = Pattern.compile("(?!id$|type$)[A-Za-z][A-Za-z0-9_]{0,39}");
+    static final Pattern ATTRIBUTE_NAME = Pattern.compile("(?!id$|type$)[A-Za-z][A-Za-z0-9_]{0,39}");
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_TEXT_LENGTH = 200;
 
@@ -32,10 +34,15 @@ final class ReportProcessor {
     private final SequenceTracker sequences;
     private final ReadingQualityAssessor assessor;
     private final Map<String, Set<String>> attributes = new HashMap<>();
+    private final Duration skew;
+
+    /** The time of the newest reading from a gateway, by device and attribute. */
+    private final Map<List<String>, Instant> newestVouched = new HashMap<>();
 
     ReportProcessor(TwinReadModel readModel, DeviceFaultThrottle faults, IngestConfig config) {
         this.readModel = readModel;
         this.faults = faults;
+        this.skew = config.skew();
         this.skewDetector = new DeviceClockSkewDetector(config.skew());
         this.sequences = new SequenceTracker(
                 readModel,
@@ -55,11 +62,7 @@ final class ReportProcessor {
 
     /** Returns the report's readings, not yet {@linkplain #assess assessed}; empty if it is invalid or a duplicate. */
     List<SensorReading> toReadings(EnrolledDevice device, DeviceMessage report, Delivery delivery) {
-        if (readModel
-                .now()
-                .entity(device.id())
-                .isEmpty()) { // without an entity, it is unknown whether the data is personal
-            faults.record(device.id(), IngestFault.Kind.UNKNOWN_DEVICE, 1, Map.of("why", "not-described"));
+        if (!isDescribed(device)) {
             return List.of();
         }
         Map<String, Object> values = report.content().orElse(Map.of());
@@ -78,12 +81,7 @@ final class ReportProcessor {
         }
         ReadingQuality quality =
                 skewDetector.classify(device, report, delivery.arrivedAt(), sequences.isInOrder(device, report.time()));
-        if (!quality.isTimely()) {
-            Duration ahead = Duration.between(delivery.arrivedAt(), report.time());
-            IngestFault.Kind kind =
-                    quality == ReadingQuality.LATE ? IngestFault.Kind.LATE : IngestFault.Kind.CLOCK_SHIFT;
-            faults.record(device.id(), kind, 1, Map.of("seconds", "" + ahead.toSeconds()));
-        }
+        recordIfUntimely(device, quality, Duration.between(delivery.arrivedAt(), report.time()));
         List<SensorReading> readings = new ArrayList<>(values.size());
         values.forEach((attribute, value) -> readings.add(new SensorReading(
                 device.id(),
@@ -93,6 +91,71 @@ final class ReportProcessor {
                 SequenceTracker.sequence(device, report.number()),
                 quality)));
         return readings;
+    }
+
+    /** Converts a report that a gateway vouches for. It has no number, so repeats are recognised by their time. */
+    List<SensorReading> toReadings(EnrolledDevice device, GatewayMapping.MappedReport report, Instant arrivedAt) {
+        if (!isDescribed(device)) {
+            return List.of();
+        }
+        if (!acceptValues(device.id(), report.values())) {
+            faults.record(device.id(), IngestFault.Kind.MALFORMED, 1, Map.of("why", "values"));
+            return List.of();
+        }
+        Duration ahead = Duration.between(arrivedAt, report.time());
+        ReadingQuality untimely = ahead.isPositive() ? ReadingQuality.CLOCK_SHIFTED : ReadingQuality.LATE;
+        ReadingQuality quality = ahead.abs().compareTo(skew) > 0 ? untimely : ReadingQuality.TRUSTED;
+        recordIfUntimely(device, quality, ahead);
+        List<SensorReading> readings = new ArrayList<>();
+        report.values().forEach((attribute, value) -> {
+            List<String> series = List.of(device.id(), attribute);
+            Instant newest = newestVouched.computeIfAbsent(
+                    series,
+                    any -> Optional.ofNullable(
+                                    readModel.now().reported(device.id()).get(attribute))
+                            .map(SensorReading::at)
+                            .orElse(Instant.MIN));
+            boolean isNewest = report.time().isAfter(newest);
+            if (isNewest && quality.isTimely()) {
+                newestVouched.put(series, report.time());
+            }
+            if (isNewest
+                    || report.time().isBefore(newest)
+                            && readModel
+                                    .readings(
+                                            device.id(),
+                                            attribute,
+                                            report.time(),
+                                            report.time().plusMillis(1),
+                                            1)
+                                    .isEmpty()) {
+                readings.add(new SensorReading(
+                        device.id(),
+                        attribute,
+                        report.time(),
+                        value,
+                        ReceiptReading.UNSIGNED,
+                        isNewest ? quality : ReadingQuality.LATE));
+            }
+        });
+        return readings;
+    }
+
+    /** Without an entity, it is unknown whether the data is personal. */
+    private boolean isDescribed(EnrolledDevice device) {
+        boolean described = readModel.now().entity(device.id()).isPresent();
+        if (!described) {
+            faults.record(device.id(), IngestFault.Kind.UNKNOWN_DEVICE, 1, Map.of("why", "not-described"));
+        }
+        return described;
+    }
+
+    private void recordIfUntimely(EnrolledDevice device, ReadingQuality quality, Duration ahead) {
+        if (!quality.isTimely()) {
+            IngestFault.Kind kind =
+                    quality == ReadingQuality.LATE ? IngestFault.Kind.LATE : IngestFault.Kind.CLOCK_SHIFT;
+            faults.record(device.id(), kind, 1, Map.of("seconds", "" + ahead.toSeconds()));
+        }
     }
 
     List<SensorReading> assess(List<SensorReading> readings) {

@@ -104,11 +104,14 @@ final class SequenceTracker {
         Map<String, Long> visible = new HashMap<>();
         Map<String, DeviceState> advanced = new LinkedHashMap<>();
         for (SensorReading reading : readings) {
-            DeviceState state = advanced.computeIfAbsent(reading.device(), states::get);
+            DeviceState state =
+                    advanced.computeIfAbsent(reading.device(), id -> states.computeIfAbsent(id, this::restore));
             if (reading.quality().verdict() != ReadingQuality.Verdict.REJECT
                     && reading.at().isAfter(state.newest)) {
                 state.newest = reading.at();
                 visible.put(reading.device(), reading.sequence());
+            } else if (reading.isVouchedByGateway()) {
+                visible.remove(reading.device()); // it may replace the signed reading that holds the last number
             }
         }
         List<TwinEvent> markers = new ArrayList<>();

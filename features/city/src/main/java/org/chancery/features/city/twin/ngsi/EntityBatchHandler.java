@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin.ngsi;
 
+import static org.chancery.features.city.twin.NgsiService.MAX_BATCH_SIZE;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,8 +16,6 @@ import org.chancery.features.city.twin.NgsiService.Response;
  * commit.
  */
 record EntityBatchHandler(EntityWriter writer) {
-
-    private static final int MAX_BATCH_SIZE = 1000;
 
     Response create(NgsiExchange exchange) {
         exchange.allowParameters();

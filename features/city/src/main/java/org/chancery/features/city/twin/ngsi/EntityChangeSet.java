@@ -1,5 +1,7 @@
 package org.chancery.features.city.twin.ngsi;
 
+import static org.chancery.features.city.twin.NgsiService.MAX_ENTITIES;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,7 +21,6 @@ final class EntityChangeSet {
 
     private static final int MAX_DOCUMENT_LENGTH = 64 * 1024;
     private static final int MAX_TOTAL_LENGTH = 2 * 1024 * 1024;
-    private static final int MAX_ENTITIES = 200_000;
 
     private final NgsiExchange exchange;
     private final CityState state;
@@ -29,17 +30,24 @@ final class EntityChangeSet {
     private final Map<String, Optional<CityEntity>> changed = new HashMap<>();
     private final int entityCount;
     private int length;
+    private boolean topologyAllowed;
 
     EntityChangeSet(NgsiExchange exchange, Function<CityEntity, List<String>> validator, NgsiAuditTrail audit) {
         this.exchange = exchange;
         this.state = exchange.readModel().now();
         this.validator = validator;
         this.audit = audit;
+        topologyAllowed = exchange.actor().hasRole(Actor.Role.ADMINISTRATOR);
         entityCount = state.entities().size();
     }
 
     List<TwinEvent> events() {
         return events;
+    }
+
+    /** Lets an operator change the topology, for an operation that derives the links itself. */
+    void allowTopologyChanges() {
+        topologyAllowed = true;
     }
 
     Optional<CityEntity> find(String id) {
@@ -51,14 +59,17 @@ final class EntityChangeSet {
     }
 
     void create(EntityFragment fragment) {
-        CityEntity entity = fragment.toEntity(fragment.requireId());
+        create(fragment.toEntity(fragment.requireId()));
+    }
+
+    void create(CityEntity entity) {
         if (find(entity.id()).isPresent()) {
             throw Kind.EXISTS.exception("Entity " + entity.id() + " already exists.");
         }
         if (entityCount + changed.size() >= MAX_ENTITIES) {
             throw Kind.FORBIDDEN.exception("The city has reached its limit of " + MAX_ENTITIES + " entities.");
         }
-        put(entity, fragment.attributes().keySet());
+        put(entity, entity.attributes().keySet());
     }
 
     /** @param attributeNames the attributes that the caller wants to write or delete */
@@ -87,7 +98,7 @@ final class EntityChangeSet {
 
     private void recordChange(String id, Optional<CityEntity> after) {
         boolean changesTopology = ProtectedEntityAttributes.differs(find(id), after);
-        if (changesTopology && !exchange.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
+        if (changesTopology && !topologyAllowed) {
             throw Kind.FORBIDDEN.exception(
                     "Only an administrator can add or delete devices, roads, corridors, districts"
                             + " and licences, or change their links, period, entry, measure or personal. " + id

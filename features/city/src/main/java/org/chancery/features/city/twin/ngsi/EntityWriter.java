@@ -40,15 +40,27 @@ final class EntityWriter {
 
     /** Runs the operation and commits its changes, unless it throws. */
     void write(NgsiExchange exchange, Consumer<EntityChangeSet> operation) {
+        requireWriter(exchange);
+        append(() -> collect(exchange, operation));
+    }
+
+    /** Runs the operation with all checks, on this node, and discards its changes. */
+    void preview(NgsiExchange exchange, Consumer<EntityChangeSet> operation) {
+        requireWriter(exchange);
+        collect(exchange, operation);
+    }
+
+    private static void requireWriter(NgsiExchange exchange) {
         if (!canWrite(exchange.actor())) {
             throw Kind.FORBIDDEN.exception("Only city operators and administrators can write. Nothing was changed.");
         }
-        append(() -> {
-            EntityChangeSet changes =
-                    new EntityChangeSet(exchange, validator, new NgsiAuditTrail(exchange, node, clock.instant()));
-            operation.accept(changes);
-            return changes.events();
-        });
+    }
+
+    private List<TwinEvent> collect(NgsiExchange exchange, Consumer<EntityChangeSet> operation) {
+        EntityChangeSet changes =
+                new EntityChangeSet(exchange, validator, new NgsiAuditTrail(exchange, node, clock.instant()));
+        operation.accept(changes);
+        return changes.events();
     }
 
     void append(Supplier<List<TwinEvent>> operation) {

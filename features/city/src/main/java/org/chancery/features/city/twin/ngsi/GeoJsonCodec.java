@@ -1,5 +1,6 @@
 package org.chancery.features.city.twin.ngsi;
 
+import static org.chancery.features.city.twin.NgsiService.MAX_POSITIONS;
 import static org.chancery.features.city.twin.ngsi.NgsiException.require;
 
 import java.util.Arrays;
@@ -23,7 +24,6 @@ final class GeoJsonCodec {
     static final Set<String> TYPES =
             Set.of("Point", "MultiPoint", "LineString", "MultiLineString", "Polygon", "MultiPolygon");
 
-    private static final int MAX_POSITIONS = 1000;
     private static final GeometryFactory FACTORY = new GeometryFactory();
 
     private GeoJsonCodec() {}

@@ -69,6 +69,9 @@ public final class NgsiContextBroker implements NgsiService, AutoCloseable {
         notifier = new SubscriptionDispatcher(journal, readModels.apply(Actor.TWIN), writer, sender, clock);
         registerReadRoutes();
         registerWriteRoutes(new EntityWriteHandler(writer), new EntityBatchHandler(writer));
+        route("POST", "entityOperations/import", new EntityImportHandler(writer)::importBatch);
+        route("POST", "corridors", new CorridorHandler(writer)::addRoute);
+        route("DELETE", "corridors/*", new CorridorHandler(writer)::delete);
         registerDocumentRoutes(
                 new SubscriptionHandler(writer, notifier, policy.hosts(), clock), new JsonLdContextHandler(writer));
         forwarder = members.map(any -> new NgsiWriteForwarder(engine.orElseThrow(), journal, this::handleLocally));

@@ -74,6 +74,9 @@ final class NgsiEntityView {
         }
         boolean trusted = reading.quality().verdict() == ReadingQuality.Verdict.TRUST;
         metadata.put(NgsiVocabulary.QUALITY, property(trusted ? "trusted" : "suspect"));
+        if (reading.isVouchedByGateway()) {
+            metadata.put(NgsiVocabulary.VOUCHED_BY, property("gateway"));
+        }
         if (!trusted) {
             metadata.put(NgsiVocabulary.DOUBT, property(toKebabCase(reading.quality())));
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** The terms of the two built-in contexts, and the units of the city's readings. */
@@ -20,8 +21,9 @@ public final class NgsiVocabulary {
     static final String STAGE = "stage";
     static final String CASE = "case";
     static final String DOUBT = "doubt";
+    static final String VOUCHED_BY = "vouchedBy";
 
-    static final Set<String> TYPES = Set.of(
+    public static final Set<String> TYPES = Set.of(
             CityVocabulary.DISTRICT,
             CityVocabulary.CORRIDOR,
             CityVocabulary.ROAD,
@@ -34,6 +36,7 @@ public final class NgsiVocabulary {
             CityVocabulary.METER,
             CityVocabulary.LAMP,
             CityVocabulary.POST,
+            CityVocabulary.GATEWAY,
             CityVocabulary.PARCEL,
             CityVocabulary.BUILDING,
             CityVocabulary.SCHOOL,
@@ -76,11 +79,13 @@ public final class NgsiVocabulary {
             CityVocabulary.IN_DISTRICT,
             CityVocabulary.ON_CORRIDOR,
             CityVocabulary.ENDS_AT,
+            CityVocabulary.NEXT_ROADS,
             CityVocabulary.IN_BUILDING,
             CityVocabulary.ON_PARCEL,
             CityVocabulary.HOLDER,
             CityVocabulary.OBSERVES,
             CityVocabulary.NEIGHBOURS,
+            CityVocabulary.MAPPING,
             CityVocabulary.ENTRY,
             CityVocabulary.MEASURE);
 
@@ -89,6 +94,12 @@ public final class NgsiVocabulary {
             CityVocabulary.SPEED_LIMIT,
             CityVocabulary.STREET_ADDRESS,
             CityVocabulary.HEIGHT,
+            CityVocabulary.AREA,
+            CityVocabulary.EXTRA_GREEN,
+            CityVocabulary.DIVERSION,
+            CityVocabulary.PRIORITY_LANES,
+            CityVocabulary.INCIDENT,
+            CityVocabulary.WEATHER,
             CityVocabulary.USE,
             CityVocabulary.SECTOR,
             CityVocabulary.CREDIT_CODE,
@@ -99,7 +110,8 @@ public final class NgsiVocabulary {
             QUALITY,
             STAGE,
             CASE,
-            DOUBT);
+            DOUBT,
+            VOUCHED_BY);
 
     static final Map<String, String> CITY_TERMS = new TreeMap<>();
 
@@ -155,5 +167,12 @@ public final class NgsiVocabulary {
         terms.put("languageMap", NgsiJson.of("@id", NGSI_LD + "hasLanguageMap", "@container", "@language"));
         terms.put("subscriptionId", NgsiJson.of("@id", NGSI_LD + "subscriptionId", "@type", "@id"));
         return terms;
+    }
+
+    /** Returns an entity's description as normalized JSON in maps and lists, for a request with the default context. */
+    public static Map<String, Object> toJson(CityEntity entity) {
+        Map<String, Object> json = NgsiJson.of("id", entity.id(), "type", entity.type());
+        entity.attributes().forEach((name, attribute) -> json.put(name, NgsiAttributeCodec.toJson(attribute)));
+        return json;
     }
 }

@@ -11,7 +11,9 @@ import org.chancery.engine.Engine;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
+import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.DigitalTwin;
+import org.chancery.features.city.twin.HttpIngestService;
 import org.chancery.features.city.twin.IngestConfig;
 import org.chancery.features.city.twin.IngestService;
 import org.chancery.features.city.twin.NgsiService;
@@ -21,6 +23,7 @@ import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.alerting.AlertRuleEngine;
+import org.chancery.features.city.twin.ingest.GatewayMapping;
 import org.chancery.features.city.twin.ingest.IngestPipeline;
 import org.chancery.features.city.twin.ngsi.NgsiContextBroker;
 import org.chancery.features.city.twin.projection.TwinJournalReplica;
@@ -48,6 +51,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     private final Optional<SimulatedCity> simulatedCity;
     private final AlertRuleEngine ruleEngine;
     private final NgsiService ngsi;
+    private final HttpIngestService httpIngest;
     private final CaseArtifactResolver artifacts;
 
     /**
@@ -77,13 +81,14 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
                     replica,
                     unfiltered));
             ingest = register(startIngest(config, services, replica));
+            httpIngest = forwardToLeader(engine, ingest.httpEndpoint());
             simulatedCity = startSimulation(config);
             ruleEngine = register(new AlertRuleEngine(config, engine, replica, unfiltered, graph));
             register(new TwinJobWorker(engine, replica, createHandlers(config, services)));
             ngsi = register(new NgsiContextBroker(
                     replica,
                     replica::readModel,
-                    graph::validate,
+                    this::validate,
                     Optional.of(engine),
                     config.notificationPolicy(),
                     config.clock()));
@@ -105,6 +110,18 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
         } catch (IllegalStateException e) {
             throw new IngestConfig.InvalidSettingsException(e);
         }
+    }
+
+    private static HttpIngestService forwardToLeader(Engine engine, HttpIngestService local) {
+        if (engine.ledger().messaging().isEmpty()) {
+            return local;
+        }
+        engine.register(HttpIngestService.class, shard -> local);
+        return engine.service(HttpIngestService.class);
+    }
+
+    private List<String> validate(CityEntity entity) {
+        return GatewayMapping.validate(entity).map(List::of).orElseGet(() -> graph.validate(entity));
     }
 
     private Optional<SimulatedCity> startSimulation(TwinConfig config) {
@@ -156,6 +173,11 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     @Override
     public NgsiService ngsi() {
         return ngsi;
+    }
+
+    @Override
+    public HttpIngestService httpIngest() {
+        return httpIngest;
     }
 
     @Override

@@ -1,35 +1,29 @@
 package org.chancery.features.city.twin.register;
 
-import static org.chancery.features.city.twin.register.RegisterImporter.COLLECTION;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.EntityAttribute;
 import org.chancery.features.city.twin.TwinEvent;
-import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
-import org.chancery.features.registers.RegisterService.Changes;
 import org.chancery.features.registers.RegisterService.Entry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Shows the latest version of each entry of the register {@code companies} as a company with its business licence. */
-record CompanyImporter(RegisterImporter.ChangeFeed feed, TwinJournal journal, TwinReadModel readModel) {
+record CompanyImporter(TwinReadModel readModel, AddressResolver resolver) {
 
     static final String LICENCE_REGISTER = "business";
 
     private static final Logger LOG = LoggerFactory.getLogger(CompanyImporter.class);
 
-    private static final String REGISTER = "companies";
-    private static final int MAX_PAGES_PER_POLL = 10;
+    static final String REGISTER = "companies";
 
     /** The twin is held in memory, so no company is added once it has this many. */
     private static final int MAX_COMPANIES = 10_000;
@@ -40,31 +34,13 @@ record CompanyImporter(RegisterImporter.ChangeFeed feed, TwinJournal journal, Tw
     private static final List<String> PLACE = List.of(
             CityVocabulary.LOCATION, CityVocabulary.IN_BUILDING, CityVocabulary.ON_PARCEL, CityVocabulary.IN_DISTRICT);
 
-    void importChanges(AddressResolver resolver) {
-        for (int page = 0; page < MAX_PAGES_PER_POLL; page++) {
-            String position = readModel.document(COLLECTION, REGISTER).orElse("");
-            Changes changes;
-            try {
-                changes = feed.changes(REGISTER, position);
-            } catch (EngineException.NotFound notDeclared) {
-                return;
-            }
-            if (changes.position().equals(position)) {
-                return;
-            }
-            List<TwinEvent> events = toEvents(changes.entries(), resolver);
-            events.add(new TwinEvent.DocumentStored(COLLECTION, REGISTER, Optional.of(changes.position())));
-            journal.append(events);
-        }
-    }
-
-    private List<TwinEvent> toEvents(List<Entry> entries, AddressResolver resolver) {
+    List<TwinEvent> toEvents(List<Entry> entries) {
         CityState city = readModel.now();
         List<TwinEvent> events = new ArrayList<>();
         int count = city.ofType(CityVocabulary.COMPANY).size();
         int omitted = 0;
         for (Entry entry : entries) {
-            List<CityEntity> entities = toEntities(entry, resolver);
+            List<CityEntity> entities = toEntities(entry);
             CityEntity company = entities.getFirst();
             boolean located = PLACE.stream().anyMatch(company.attributes()::containsKey);
             if (entry.closed()) {
@@ -87,7 +63,7 @@ record CompanyImporter(RegisterImporter.ChangeFeed feed, TwinJournal journal, Tw
     }
 
     /** Returns the company and its licence. */
-    private List<CityEntity> toEntities(Entry entry, AddressResolver resolver) {
+    private List<CityEntity> toEntities(Entry entry) {
         String name = text(entry, "companyName").orElse(entry.key());
         String number = text(entry, "licenceNumber").orElse(entry.key());
         CityEntity company = GrantEntityMapper.company(entry.key())
@@ -100,11 +76,11 @@ record CompanyImporter(RegisterImporter.ChangeFeed feed, TwinJournal journal, Tw
                 .map(scope -> company.withProperty(CityVocabulary.BUSINESS_SCOPE, scope))
                 .orElse(company);
         Optional<String> address = text(entry, "address");
-        return List.of(merge(withScope, address, resolver), merge(licence, address, resolver));
+        return List.of(merge(withScope, address), merge(licence, address));
     }
 
     /** Keeps the attributes that users have added, and the entity's place unless its address has changed. */
-    private CityEntity merge(CityEntity entity, Optional<String> address, AddressResolver resolver) {
+    private CityEntity merge(CityEntity entity, Optional<String> address) {
         CityEntity known = readModel.now().entity(entity.id()).orElse(entity);
         boolean moved = !known.value(CityVocabulary.STREET_ADDRESS).equals(address);
         Map<String, EntityAttribute> attributes = new LinkedHashMap<>(known.attributes());
@@ -121,7 +97,7 @@ record CompanyImporter(RegisterImporter.ChangeFeed feed, TwinJournal journal, Tw
                 .orElse(merged);
     }
 
-    private static Optional<String> text(Entry entry, String field) {
+    static Optional<String> text(Entry entry, String field) {
         return Optional.ofNullable(entry.values().get(field))
                 .map(value -> value instanceof List<?> items
                         ? items.stream().map(String::valueOf).collect(Collectors.joining(", "))

@@ -32,7 +32,7 @@ record GrantEntityMapper(Grant grant) {
 
     /** Finds the imported entities that have no location yet. */
     static Stream<CityEntity> findUnlocated(CityState city) {
-        return Stream.of(CityVocabulary.COMPANY, CityVocabulary.LICENCE)
+        return Stream.of(CityVocabulary.COMPANY, CityVocabulary.LICENCE, CityVocabulary.PARCEL)
                 .flatMap(type -> city.ofType(type).stream())
                 .filter(it -> it.value(CityVocabulary.CREDIT_CODE)
                         .or(() -> it.value(CityVocabulary.REGISTER))

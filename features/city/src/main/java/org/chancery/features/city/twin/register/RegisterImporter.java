@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Imports the register of companies, and the licences of granted cases, into the twin. Runs on the leader and stores its
+ * Imports the registers of companies and parcels, and the licences of granted cases, into the twin. Runs on the leader and stores its
  * progress in the journal.
  */
 public final class RegisterImporter implements AutoCloseable {
@@ -41,7 +41,7 @@ public final class RegisterImporter implements AutoCloseable {
 
     private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("twin-registrar");
     private final Source source;
-    private final CompanyImporter companies;
+    private final RegisterFollower registers;
     private final TwinJournal journal;
     private final TwinReadModel readModel;
     private AddressResolver resolver = new AddressResolver(List.of());
@@ -58,7 +58,7 @@ public final class RegisterImporter implements AutoCloseable {
 
     RegisterImporter(Source source, ChangeFeed feed, TwinJournal journal, TwinReadModel readModel) {
         this.source = source;
-        this.companies = new CompanyImporter(feed, journal, readModel);
+        this.registers = new RegisterFollower(feed, journal, readModel);
         this.journal = journal;
         this.readModel = readModel;
     }
@@ -73,10 +73,12 @@ public final class RegisterImporter implements AutoCloseable {
         try {
             if (journal.isWritable()) {
                 refreshLocations();
-                companies.importChanges(resolver);
+                registers.importChanges(CompanyImporter.REGISTER, new CompanyImporter(readModel, resolver)::toEvents);
+                registers.importChanges(
+                        ParcelImporter.REGISTER, new ParcelImporter(readModel.now(), resolver)::toEvents);
             }
         } catch (RuntimeException e) {
-            LOG.warn("Companies could not be imported into the twin yet: {}", e.toString());
+            LOG.warn("Registers could not be imported into the twin yet: {}", e.toString());
         }
         importGrants();
     }
@@ -111,6 +113,7 @@ public final class RegisterImporter implements AutoCloseable {
         CityState city = readModel.now();
         List<CityEntity> currentSites = Stream.of(CityVocabulary.BUILDING, CityVocabulary.PARCEL)
                 .flatMap(type -> city.ofType(type).stream())
+                .filter(site -> !ParcelImporter.lacksBoundary(site))
                 .toList();
         if (resolver.isBuiltFrom(currentSites)) {
             return;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityState;
+import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.FaultInjection;
 import org.chancery.features.city.twin.SimulationSetup;
@@ -26,6 +29,9 @@ import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
  */
 public final class CitySimulation implements AutoCloseable {
 
+    /** The reporting period of a scenario's devices that declare none, in seconds. */
+    private static final int DEFAULT_PERIOD = 60;
+
     final SimulationSetup setup;
     final Clock clock;
 
@@ -35,6 +41,10 @@ public final class CitySimulation implements AutoCloseable {
     private final DeviceFaultInjector faults = new DeviceFaultInjector();
     private final TrafficForecaster forecaster = new TrafficForecaster();
     private final List<CityEntity> entities;
+
+    /** The twin's roads and traffic devices; see {@link TrafficLayout#select}. */
+    private List<CityEntity> layout = List.of();
+
     private DeviceSimulator devices;
     private boolean closed;
 
@@ -45,15 +55,44 @@ public final class CitySimulation implements AutoCloseable {
         this.clock = config.clock();
         this.zone = config.zone();
         this.sumo = sumo;
-        this.entities = CityGenerator.generate(setup.seed(), setup.sensors());
+        this.entities = setup.scenario().isEmpty() ? CityGenerator.generate(setup.seed(), setup.sensors()) : List.of();
     }
 
     public static CitySimulation of(SimulationSetup setup, TwinConfig config) {
         return new CitySimulation(setup, config, SumoLauncher.find());
     }
 
+    /** Returns the generated town; empty for a scenario. */
     List<CityEntity> entities() {
         return entities;
+    }
+
+    /** Returns the entities whose devices report: the town, or a scenario's traffic devices. */
+    synchronized List<CityEntity> simulatedEntities() {
+        return setup.scenario().isEmpty()
+                ? entities
+                : layout.stream()
+                        .filter(entity -> TrafficLayout.DEVICE_TYPES.contains(entity.type())
+                                && DeviceService.ID.matcher(entity.id()).matches())
+                        .map(device -> CityGenerator.isDevice(device)
+                                ? device
+                                : device.withProperty(CityVocabulary.PERIOD, DEFAULT_PERIOD))
+                        .toList();
+    }
+
+    /**
+     * Takes over the city's corridors, signal plans and diversions. SUMO loads them at its start, so a change restarts it.
+     *
+     * @return whether it must be started again
+     */
+    synchronized boolean follow(CityState city) {
+        List<CityEntity> current = sumo.isPresent() ? TrafficLayout.select(city) : layout;
+        if (current.equals(layout)) {
+            return false;
+        }
+        layout = current;
+        stop();
+        return true;
     }
 
     public TrafficForecastService.Source source() {
@@ -69,16 +108,27 @@ public final class CitySimulation implements AutoCloseable {
             throw new IllegalStateException("This simulation was closed");
         }
         try {
-            TrafficModel traffic = sumo.isEmpty()
-                    ? new RecordedTraffic()
-                    : SumoTraffic.start(
-                            SumoNetwork.build(sumo.get(), directory),
-                            TrafficDemand.of(setup.seed(), setup.congested()));
-            devices = new DeviceSimulator(setup.seed(), entities, traffic, faults, initial.createdAt());
+            devices =
+                    new DeviceSimulator(setup.seed(), simulatedEntities(), startTraffic(), faults, initial.createdAt());
             devices.resume(initial);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    private TrafficModel startTraffic() throws IOException {
+        if (!setup.scenario().isEmpty()) {
+            SumoLauncher launcher =
+                    sumo.orElseThrow(() -> new IOException("a scenario needs SUMO (Debian: apt install sumo)"));
+            return SumoTraffic.start(
+                    SumoNetwork.ofScenario(launcher, directory, setup.scenario(), layout),
+                    new ScenarioTrips(setup.seed()));
+        }
+        return sumo.isEmpty()
+                ? new RecordedTraffic()
+                : SumoTraffic.start(
+                        TownNetworkWriter.build(sumo.get(), directory, layout.isEmpty() ? entities : layout),
+                        TrafficDemand.of(setup.seed(), setup.congested()));
     }
 
     public synchronized List<Report> step() {
@@ -101,8 +151,8 @@ public final class CitySimulation implements AutoCloseable {
         }
     }
 
-    public List<Trip> trips() {
-        return ifRunning(it -> it.traffic.trips()).orElse(List.of());
+    public List<Trip> trips(String corridor) {
+        return ifRunning(it -> it.traffic.trips(corridor)).orElse(List.of());
     }
 
     public AutoCloseable inject(FaultInjection fault) {
@@ -114,8 +164,9 @@ public final class CitySimulation implements AutoCloseable {
     }
 
     /** Compares the plans. The simulation is blocked only while its state is saved. */
-    public List<TrafficForecastService.Outcome> compare(Duration horizon) {
-        return forecaster.compare(file -> ifRunning(it -> it.traffic.save(file)).flatMap(saved -> saved), horizon);
+    public List<TrafficForecastService.Outcome> compare(String corridor, Duration horizon) {
+        return forecaster.compare(
+                file -> ifRunning(it -> it.traffic.save(file)).flatMap(saved -> saved), corridor, horizon);
     }
 
     private synchronized <T> Optional<T> ifRunning(Function<DeviceSimulator, T> action) {

@@ -14,6 +14,7 @@ import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.FaultInjection;
 import org.chancery.features.city.twin.SensorReading;
+import org.chancery.features.city.twin.TrafficControl;
 
 /** Simulates the city's devices: their reporting schedule, measurements and response to commands. Not thread-safe. */
 final class DeviceSimulator {
@@ -66,6 +67,7 @@ final class DeviceSimulator {
             Long period = Math.floorDiv(now.toEpochSecond() + phase(device), (long) CityGenerator.period(device));
             if (!period.equals(lastReportedPeriod.put(device.id(), period))) {
                 faults.apply(new Report(device.id(), now.toInstant(), measure(device, now)))
+                        .filter(report -> !report.values().isEmpty())
                         .ifPresent(reports::add);
             }
         }
@@ -104,7 +106,9 @@ final class DeviceSimulator {
 
     private Optional<String> set(CityEntity device, String attribute, String value) {
         String id = device.id();
-        if (TrafficControls.has(id) && TrafficControls.accepts(id, attribute, value)) {
+        if (TrafficControl.of(device)
+                .filter(control -> control.accepts(attribute, value))
+                .isPresent()) {
             return traffic.set(id, value);
         }
         if (device.type().equals(CityVocabulary.POST)

@@ -63,7 +63,8 @@ public final class RecordedTraffic implements TrafficModel {
     public static void main(String[] arguments) throws IOException {
         SumoLauncher sumo =
                 SumoLauncher.find().orElseThrow(() -> new IOException("SUMO is not installed; nothing was written"));
-        SumoNetwork network = SumoNetwork.build(sumo, Files.createTempDirectory("chancery-recording"));
+        SumoNetwork network = TownNetworkWriter.build(
+                sumo, Files.createTempDirectory("chancery-recording"), StreetGenerator.entities());
         List<CityEntity> devices = StreetGenerator.entities().stream()
                 .filter(CityGenerator::isDevice)
                 .toList();
@@ -111,7 +112,7 @@ public final class RecordedTraffic implements TrafficModel {
     }
 
     @Override
-    public List<Trip> trips() {
+    public List<Trip> trips(String corridor) {
         return List.of();
     }
 

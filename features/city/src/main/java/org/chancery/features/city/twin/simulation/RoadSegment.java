@@ -47,9 +47,13 @@ record RoadSegment(RoadJunction from, RoadJunction to) {
                 });
     }
 
-    /** Returns the SUMO ids of the general traffic lanes. The corridor also has a kerb lane, number 0. */
-    List<String> lanes() {
-        return isOnCorridor() ? List.of(name() + "_1", name() + "_2") : List.of(name() + "_0");
+    /** Returns the roads that may follow. Left turns into or out of the corridor are not allowed. */
+    List<RoadSegment> successors() {
+        return (to.isOnCorridor() ? "rs" : "rsl")
+                .chars()
+                .filter(any -> to.hasSignal())
+                .mapToObj(turn -> next((char) turn))
+                .toList();
     }
 
     boolean isEastWest() {
@@ -77,11 +81,6 @@ record RoadSegment(RoadJunction from, RoadJunction to) {
 
     double lengthMetres() {
         return from.position().distance(to.position());
-    }
-
-    /** Returns the end-to-end travel time at the speed limit. */
-    double freeFlowSeconds() {
-        return lengthMetres() * 3.6 / speedLimit();
     }
 
     /**

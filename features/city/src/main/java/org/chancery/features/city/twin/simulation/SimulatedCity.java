@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.DeviceUplink;
 import org.chancery.features.city.twin.FaultInjection;
 import org.chancery.features.city.twin.IngestService;
@@ -15,17 +16,19 @@ import org.chancery.features.city.twin.TwinJournal;
 import org.chancery.features.city.twin.TwinReadModel;
 
 /**
- * A running simulation of the {@link SyntheticCity} (ADR 0051). On the journal's leader, its devices report and receive
- * commands through an {@link DeviceUplink}, like real ones. A rush hour starts immediately and repeats hourly. The
+ * A running simulation of the {@link SyntheticCity}, or of a SUMO scenario (ADR 0051).
+ * On the journal's leader, its devices report and receive
+ * commands through an {@link DeviceUplink}, like real ones. In the town, a rush hour starts immediately and repeats hourly. The
  * first smog arrives two hours after the city's entities were first stored. Thread-safe.
  */
 public final class SimulatedCity implements TrafficForecastService, AutoCloseable {
 
     public enum TripType {
-        /** By car, from one end of the corridor to the other, including via the detour. */
+        /** By car, along two or more roads of the corridor, or diverted from them. */
         CORRIDOR,
-        /** By car, from one edge of the city to another, crossing the corridor. */
+        /** By car, through one of the corridor's signals in any other way. */
         CROSS,
+        /** By bus, along or across the corridor. */
         BUS,
         ELSEWHERE
     }
@@ -39,11 +42,11 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
 
         /** Returns the mean duration of the trips of this type, or 0 if there are none. */
         public static double meanSeconds(List<Trip> trips, TripType type) {
-            return trips.stream()
-                    .filter(trip -> trip.type == type)
-                    .mapToDouble(Trip::seconds)
-                    .average()
-                    .orElse(0);
+            return meanSeconds(trips.stream().filter(trip -> trip.type == type).toList());
+        }
+
+        public static double meanSeconds(List<Trip> trips) {
+            return trips.stream().mapToDouble(Trip::seconds).average().orElse(0);
         }
     }
 
@@ -62,6 +65,11 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
      */
     public static SimulatedCity standalone(SimulationSetup setup, Path directory, Clock clock) {
         return new SimulatedCity(CitySimulation.of(setup, new TwinConfig(directory, clock)), Optional.empty());
+    }
+
+    /** Gives a {@link #standalone} simulation the corridors and devices of a twin. */
+    public void follow(CityState city) {
+        simulation.follow(city);
     }
 
     public static SimulatedCity start(
@@ -100,8 +108,8 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
     }
 
     /** Returns the active trips and the last 50,000 finished since SUMO started; empty for a recording. */
-    public List<Trip> trips() {
-        return simulation.trips();
+    public List<Trip> trips(String corridor) {
+        return simulation.trips(corridor);
     }
 
     /** Injects a fault from the next step until the handle is closed. */
@@ -121,7 +129,7 @@ public final class SimulatedCity implements TrafficForecastService, AutoCloseabl
      */
     @Override
     public List<Outcome> compare(String corridor, Duration horizon) {
-        return corridor.equals(SyntheticCity.CORRIDOR) ? simulation.compare(horizon) : List.of();
+        return simulation.compare(corridor, horizon);
     }
 
     @Override

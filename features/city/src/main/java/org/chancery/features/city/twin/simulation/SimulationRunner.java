@@ -40,6 +40,7 @@ public final class SimulationRunner implements AutoCloseable {
     private static final String COLLECTION = "simulation";
     private static final String CREATED_AT_KEY = "founded";
     private static final String SETUP_KEY = "town";
+    private static final String SCENARIO = "scenario";
     private static final String HOST_KEY = "host";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -95,6 +96,9 @@ public final class SimulationRunner implements AutoCloseable {
         }
         Instant createdAt =
                 Instant.parse(readModel.document(COLLECTION, CREATED_AT_KEY).orElseThrow());
+        if (simulation.follow(readModel.now())) {
+            disconnect(); // the devices may have changed
+        }
         simulation.start(new DeviceSimulator.InitialState(createdAt, readModel.now()::reported));
         DeviceUplink connection = Optional.ofNullable(uplink.get()).orElseGet(this::connect);
         List<Report> reports = new ArrayList<>();
@@ -112,12 +116,13 @@ public final class SimulationRunner implements AutoCloseable {
         return reports;
     }
 
-    /** Stores new and changed entities, and removes those left over from a different seed or size. */
+    /** Stores the town, replacing one with a different seed or size. It is stored once, so that users' edits remain. */
     private void publishEntities() {
         CityState known = readModel.now();
         List<TwinEvent> events =
                 new ArrayList<>(List.of(new TwinEvent.DocumentStored(COLLECTION, HOST_KEY, Optional.of(host))));
-        String setupId = simulation.setup.seed() + " " + simulation.setup.sensors();
+        String setupId =
+                simulation.entities().isEmpty() ? SCENARIO : simulation.setup.seed() + " " + simulation.setup.sensors();
         Optional<String> before = readModel.document(COLLECTION, SETUP_KEY);
         if (before.isEmpty()) {
             events.add(new TwinEvent.DocumentStored(
@@ -126,12 +131,14 @@ public final class SimulationRunner implements AutoCloseable {
                     Optional.of(simulation.clock.instant().toString())));
         }
         if (!before.equals(Optional.of(setupId))) {
-            before.ifPresent(previousSetup -> events.addAll(removeObsolete(previousSetup)));
+            before.filter(previousSetup -> !previousSetup.equals(SCENARIO))
+                    .ifPresent(previousSetup -> events.addAll(removeObsolete(previousSetup)));
+            simulation.entities().stream()
+                    .filter(entity -> !known.entity(entity.id()).equals(Optional.of(entity)))
+                    .forEach(entity -> events.add(new TwinEvent.EntityUpserted(entity)));
+            // Last, because a large town takes several entries.
             events.add(new TwinEvent.DocumentStored(COLLECTION, SETUP_KEY, Optional.of(setupId)));
         }
-        simulation.entities().stream()
-                .filter(entity -> !known.entity(entity.id()).equals(Optional.of(entity)))
-                .forEach(entity -> events.add(new TwinEvent.EntityUpserted(entity)));
         journal.append(events);
     }
 
@@ -147,7 +154,7 @@ public final class SimulationRunner implements AutoCloseable {
     }
 
     private DeviceUplink connect() {
-        List<String> devices = simulation.entities().stream()
+        List<String> devices = simulation.simulatedEntities().stream()
                 .filter(CityGenerator::isDevice)
                 .map(CityEntity::id)
                 .toList();

@@ -19,7 +19,10 @@ public final class StreetGenerator {
             .toList();
 
     /** The name suffixes of the two additional detectors at each corridor entry. */
-    static final List<String> EXTRA_DETECTOR_SUFFIXES = List.of("-b", "-c");
+    private static final List<String> EXTRA_DETECTOR_SUFFIXES = List.of("-b", "-c");
+
+    /** Crossing platoons arrive at the start of their green, so ending it this much earlier delays few of them. */
+    private static final int EXTRA_GREEN_SECONDS = 12;
 
     private static final BilingualName AVENUE = new BilingualName("香樟大道", "Camphor Avenue");
 
@@ -38,10 +41,6 @@ public final class StreetGenerator {
             new BilingualName("湖滨街", "Lakeside Street"));
 
     private StreetGenerator() {}
-
-    static String signId(RoadSegment entry) {
-        return CityVocabulary.id(CityVocabulary.SIGN, entry.name());
-    }
 
     static BilingualName streetName(RoadSegment road) {
         return road.isEastWest()
@@ -71,6 +70,12 @@ public final class StreetGenerator {
         BilingualName line = new BilingualName("1路公交", "Line 1");
         all.add(linkToCorridor(line.toEntity(CityVocabulary.BUS_LINE, "1"), true)
                 .withLocation(LocalPoint.line(axis))
+                .withProperty(
+                        CityVocabulary.PRIORITY_LANES,
+                        RoadSegment.ALL.stream()
+                                .filter(RoadSegment::isOnCorridor)
+                                .map(road -> road.name() + "_0")
+                                .toList())
                 .withProperty(CityVocabulary.PERIOD, 60));
         for (int i = 0; i < BUSES; i++) {
             all.add(linkToCorridor(line.numbered("车", "bus", i + 1).toEntity(CityVocabulary.BUS, "1-" + (i + 1)), true)
@@ -86,6 +91,7 @@ public final class StreetGenerator {
         return linkToCorridor(
                         CityDistrict.locate(name.toEntity(CityVocabulary.SIGNAL, junction.name()), junction.position()),
                         junction.isOnCorridor())
+                .withProperty(CityVocabulary.EXTRA_GREEN, EXTRA_GREEN_SECONDS)
                 .withProperty(CityVocabulary.PERIOD, 60);
     }
 
@@ -93,7 +99,10 @@ public final class StreetGenerator {
         CityEntity entity = CityDistrict.nearest(road.pointAt(0.5, 5))
                 .assign(roadName(road).toEntity(CityVocabulary.ROAD, road.name()))
                 .withLocation(LocalPoint.line(List.of(road.pointAt(0, 5), road.pointAt(1, 5))))
-                .withProperty(CityVocabulary.SPEED_LIMIT, road.speedLimit());
+                .withProperty(CityVocabulary.SPEED_LIMIT, road.speedLimit())
+                .withLinks(
+                        CityVocabulary.NEXT_ROADS,
+                        road.successors().stream().map(RoadSegment::id).toList());
         return linkToCorridor(
                 road.to().hasSignal()
                         ? entity.withRelationship(
@@ -130,6 +139,12 @@ public final class StreetGenerator {
         }
         CityEntity sign = roadName(road).append("诱导屏", ", sign").toEntity(CityVocabulary.SIGN, road.name());
         all.add(linkToCorridor(CityDistrict.locate(sign, road.pointAt(0.1, 13)), true)
+                .withRelationship(CityVocabulary.OBSERVES, List.of(road.id()))
+                .withRelationship(
+                        CityVocabulary.DIVERSION,
+                        VehicleRoute.detour(road).roads().stream()
+                                .map(RoadSegment::id)
+                                .toList())
                 .withProperty(CityVocabulary.PERIOD, 60));
         return all;
     }

@@ -133,7 +133,17 @@ public final class SumoLauncher {
             } catch (UncheckedIOException e) {
                 kill(process); // the next response could belong to this request
                 throw new UncheckedIOException(
-                        "SUMO has failed (" + e.getCause() + "); see its log in " + log, e.getCause());
+                        "SUMO has failed ("
+                                + findLoggedError().orElse(e.getCause().toString()) + "); see its log in " + log,
+                        e.getCause());
+            }
+        }
+
+        private Optional<String> findLoggedError() {
+            try (Stream<String> lines = Files.lines(log)) {
+                return lines.filter(line -> line.startsWith("Error")).findFirst();
+            } catch (IOException | UncheckedIOException unreadable) {
+                return Optional.empty();
             }
         }
 

@@ -3,171 +3,84 @@ package org.chancery.features.city.twin.simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.importer.CityFile;
+import org.chancery.features.city.twin.importer.RoadNetwork;
 
-/** Writes the city as SUMO files: roads, signal programmes, routes, detectors and signs. */
-record SumoNetwork(SumoLauncher sumo, Path directory) {
+/**
+ * A directory of SUMO files, with one more that holds the twin's devices and peak programmes.
+ *
+ * @param options the command-line options that load them
+ */
+record SumoNetwork(SumoLauncher sumo, Path directory, String options, TrafficLayout layout, TrafficControls controls) {
+
+    private static final String DEVICES_FILE = "devices.add.xml";
 
     /**
-     * The signal cycle in seconds: twice the travel time between junctions, which gives a green wave in both
-     * directions.
+     * Copies a scenario, because SUMO writes the outputs that a file declares beside it.
+     *
+     * @param files the network first
      */
-    static final int CYCLE = 64;
-
-    private static final int YELLOW = 3;
-    private static final int EVEN_GREEN = CYCLE / 2 - YELLOW;
-
-    /** The green time for cross streets in the {@code peak} programme. */
-    private static final int SHORT_GREEN = 17;
-
-    private static final String VEHICLES = """
-            <vType id="car" length="4.6" minGap="2" speedDev="0.08"/>
-            <vType id="bus" vClass="bus" maxSpeed="15.3" speedDev="0"/>
-            """;
-
-    static SumoNetwork build(SumoLauncher sumo, Path directory) throws IOException {
+    static SumoNetwork ofScenario(SumoLauncher sumo, Path directory, List<Path> files, Collection<CityEntity> entities)
+            throws IOException {
         Files.createDirectories(directory);
-        List<RoadJunction> junctions =
-                RoadSegment.ALL.stream().map(RoadSegment::to).distinct().toList();
-        List<RoadJunction> signals =
-                junctions.stream().filter(RoadJunction::hasSignal).toList();
-        List<RoadSegment> approaches =
-                RoadSegment.ALL.stream().filter(road -> road.to().hasSignal()).toList();
-        List<RoadSegment> entries =
-                RoadSegment.ALL.stream().filter(RoadSegment::isEntry).toList();
-        SumoNetwork network = new SumoNetwork(sumo, directory);
-        network.write("nodes", junctions.stream().map(SumoNetwork::node));
-        network.write("edges", RoadSegment.ALL.stream().map(SumoNetwork::edge));
-        network.write("connections", approaches.stream().flatMap(SumoNetwork::connections));
-        // SUMO runs the programme loaded last, so 'normal' goes into the additional file.
-        network.write(
-                "tlLogics",
-                Stream.concat(
-                        signals.stream().map(it -> programme(it, "peak")),
-                        approaches.stream().flatMap(SumoNetwork::connections)));
-        network.write(
-                "additional",
-                Stream.of(
-                                Stream.of(VEHICLES),
-                                signals.stream().map(it -> programme(it, "normal")),
-                                VehicleRoute.BY_ORIGIN.values().stream()
-                                        .flatMap(List::stream)
-                                        .map(SumoNetwork::route),
-                                entries.stream().map(VehicleRoute::detour).map(SumoNetwork::route),
-                                entries.stream().flatMap(SumoNetwork::roadside))
-                        .flatMap(lines -> lines));
-        sumo.netconvert(
-                directory,
-                "-n nodes.xml -e edges.xml -x connections.xml -i tlLogics.xml -o town.net.xml"
-                        + " --no-turnarounds --no-internal-links --offset.disable-normalization");
-        return network;
+        List<String> definitions = new ArrayList<>();
+        StringJoiner routes = new StringJoiner(",", " -r ", "").setEmptyValue("");
+        for (int i = 0; i < files.size(); i++) {
+            String name = "scenario-" + i + ".xml";
+            Files.copy(files.get(i), directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            if (files.get(i).toString().endsWith(".rou.xml")) {
+                routes.add(name);
+            } else {
+                definitions.add(name);
+            }
+        }
+        return load(sumo, directory, definitions, routes.toString(), entities);
     }
 
-    /**
-     * @param name the name of the log file
-     * @param extraOptions additional command-line options
-     */
+    /** @param files the names of the network and of its additional files */
+    static SumoNetwork load(
+            SumoLauncher sumo, Path directory, List<String> files, String extraOptions, Collection<CityEntity> entities)
+            throws IOException {
+        TrafficLayout layout = new TrafficLayout(
+                RoadNetwork.read(files.stream()
+                        .map(name -> CityFile.of(directory.resolve(name), "", ""))
+                        .toList()),
+                entities);
+        TrafficControls controls = new TrafficControls(layout);
+        Files.writeString(
+                directory.resolve(DEVICES_FILE),
+                Stream.concat(
+                                controls.definitions(),
+                                TrafficDetector.createAll(layout).values().stream()
+                                        .flatMap(TrafficDetector::definitions))
+                        .collect(Collectors.joining("\n", "<additional>\n", "\n</additional>\n")));
+        String additional =
+                Stream.concat(files.stream().skip(1), Stream.of(DEVICES_FILE)).collect(Collectors.joining(","));
+        return new SumoNetwork(
+                sumo, directory, "-n " + files.getFirst() + " -a " + additional + extraOptions, layout, controls);
+    }
+
+    /** @param name the name of the log file */
     SumoLauncher.Session start(String name, long seed, String extraOptions) throws IOException {
-        // Teleporting out of jams is disabled, because it would shorten the measured trips.
         return sumo.start(
                 directory,
                 name,
-                "-n town.net.xml -a additional.xml --xml-validation.net never --no-step-log --time-to-teleport -1"
-                        + " --collision.action none --seed " + Math.floorMod(seed, Integer.MAX_VALUE) + extraOptions);
+                options
+                        + " --xml-validation.net never --xml-validation.routes never --no-step-log --collision.action none --seed "
+                        + Math.floorMod(seed, Integer.MAX_VALUE) + extraOptions);
     }
 
-    private void write(String root, Stream<String> lines) throws IOException {
-        Files.writeString(
-                directory.resolve(root + ".xml"),
-                xml(
-                        "<%s>%n%s%n</%1$s>%n",
-                        root, String.join("\n", lines.sequential().toList())));
-    }
-
-    private static String node(RoadJunction junction) {
-        LocalPoint position = junction.position();
-        return xml(
-                "<node id='%s' x='%.2f' y='%.2f' type='%s'/>",
-                junction.name(), position.x(), position.y(), junction.hasSignal() ? "traffic_light" : "dead_end");
-    }
-
-    private static String edge(RoadSegment road) {
-        return xml(
-                "<edge id='%s' from='%s' to='%s' speed='%.2f' numLanes='%d'>%s</edge>",
-                road.name(),
-                road.from().name(),
-                road.to().name(),
-                road.speedLimit() / 3.6,
-                road.isOnCorridor() ? 3 : 1,
-                road.isOnCorridor() ? "<lane index='0' allow='bus'/>" : "");
-    }
-
-    /** Returns a road's lane connections. Left turns into or out of the corridor are not allowed. */
-    private static Stream<String> connections(RoadSegment road) {
-        if (road.isOnCorridor()) {
-            return Stream.of(
-                    connection(road, 'r', 1, 0),
-                    connection(road, 's', 0, 0),
-                    connection(road, 's', 1, 1),
-                    connection(road, 's', 2, 2));
-        }
-        return road.to().isOnCorridor()
-                ? Stream.of(connection(road, 'r', 0, 1), connection(road, 's', 0, 0))
-                : Stream.of(connection(road, 'r', 0, 0), connection(road, 's', 0, 0), connection(road, 'l', 0, 0));
-    }
-
-    /** Builds a connection. A signal has four links: straight and turning, first east–west, then north–south. */
-    private static String connection(RoadSegment road, char turn, int fromLane, int toLane) {
-        return xml(
-                "<connection from='%s' to='%s' fromLane='%d' toLane='%d' tl='%s' linkIndex='%d'/>",
-                road.name(),
-                road.next(turn).name(),
-                fromLane,
-                toLane,
-                road.to().name(),
-                (road.isEastWest() ? 0 : 2) + (turn == 's' ? 0 : 1));
-    }
-
-    /**
-     * Builds a signal programme. Peak keeps the cycle and only ends the cross street's green early. Crossing platoons
-     * arrive at its start, so few are delayed.
-     */
-    private static String programme(RoadJunction junction, String name) {
-        int crossGreen = name.equals("peak") ? SHORT_GREEN : EVEN_GREEN;
-        return xml(
-                "<tlLogic id='%s' type='static' programID='%s' offset='%d'><phase duration='%d' state='rrGg'/>"
-                        + "<phase duration='%d' state='rryy'/><phase duration='%d' state='Ggrr'/>"
-                        + "<phase duration='%5$d' state='yyrr'/></tlLogic>",
-                junction.name(),
-                name,
-                (junction.column() + junction.row()) % 2 * CYCLE / 2,
-                crossGreen,
-                YELLOW,
-                CYCLE - 2 * YELLOW - crossGreen);
-    }
-
-    private static String route(VehicleRoute route) {
-        return xml(
-                "<route id='%s' edges='%s'/>",
-                route.name(),
-                String.join(" ", route.roads().stream().map(RoadSegment::name).toList()));
-    }
-
-    /** Builds an entry's sign and its two extra detectors: one ends before the stop line, the other starts late. */
-    private static Stream<String> roadside(RoadSegment entry) {
-        String area = "<laneAreaDetector id='%s%s' lane='%1$s' pos='%d' endPos='%d' freq='60' file='NUL'"
-                + " speedThreshold='0.1' timeThreshold='0'/>";
-        return Stream.concat(
-                Stream.of(xml("<poi id='%s' type='blank' x='0' y='0'/>", entry.name())),
-                entry.lanes().stream()
-                        .flatMap(lane -> Stream.of(
-                                xml(area, lane, StreetGenerator.EXTRA_DETECTOR_SUFFIXES.get(0), 1, -10),
-                                xml(area, lane, StreetGenerator.EXTRA_DETECTOR_SUFFIXES.get(1), 20, -1))));
-    }
-
-    private static String xml(String template, Object... values) {
+    /** Nothing is escaped: pass only numbers, and ids that SUMO has accepted, which cannot contain markup. */
+    static String xml(String template, Object... values) {
         return String.format(Locale.ROOT, template, values);
     }
 }

@@ -9,11 +9,14 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.chancery.features.city.twin.importer.RoadNetwork;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
 import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 import org.chancery.features.city.twin.simulation.TraciClient.Command;
 import org.chancery.features.city.twin.simulation.TraciClient.Domain;
-import org.chancery.features.city.twin.simulation.TrafficDemand.Departure;
 
 /** One SUMO instance and its trips: either the main simulation or a fork. Not thread-safe. */
 final class SumoRun implements AutoCloseable {
@@ -22,28 +25,34 @@ final class SumoRun implements AutoCloseable {
     record Snapshot(
             SumoNetwork network,
             String file,
-            TrafficDemand demand,
+            TripSource demand,
             int second,
             List<Departure> activeTrips,
             Map<String, String> settings) {}
+
+    private record Arrival(Departure trip, int second) {}
 
     private static final int MAX_FINISHED_TRIPS = 50_000;
 
     final SumoLauncher.Session sumo;
 
-    private final SumoNetwork network;
-    private final TrafficDemand demand;
+    final SumoNetwork network;
+    private final TripSource demand;
     private final Map<String, Departure> activeTrips = new LinkedHashMap<>();
-    private final Deque<Trip> finished = new ArrayDeque<>();
+    private final Deque<Arrival> finished = new ArrayDeque<>();
+
+    /** The diversions that are shown, by sign. */
+    private final Map<String, List<String>> diversions = new TreeMap<>();
+
     private int second;
 
-    private SumoRun(SumoNetwork network, SumoLauncher.Session sumo, TrafficDemand demand) {
+    private SumoRun(SumoNetwork network, SumoLauncher.Session sumo, TripSource demand) {
         this.network = network;
         this.sumo = sumo;
         this.demand = demand;
     }
 
-    static SumoRun start(SumoNetwork network, TrafficDemand demand) throws IOException {
+    static SumoRun start(SumoNetwork network, TripSource demand) throws IOException {
         return new SumoRun(network, network.start("sumo", demand.departureSeed(), ""), demand);
     }
 
@@ -52,7 +61,7 @@ final class SumoRun implements AutoCloseable {
      * or new settings.
      */
     static SumoRun fork(Snapshot snapshot, String name) throws IOException {
-        TrafficDemand demand = snapshot.demand.forForecast();
+        TripSource demand = snapshot.demand.forForecast();
         String options = " --load-state " + snapshot.file + " --begin " + snapshot.second;
         SumoRun run =
                 new SumoRun(snapshot.network, snapshot.network.start(name, demand.departureSeed(), options), demand);
@@ -69,15 +78,20 @@ final class SumoRun implements AutoCloseable {
                 demand,
                 second,
                 List.copyOf(activeTrips.values()),
-                TrafficControls.read(sumo, TrafficControls.devices()));
+                network.controls().read(sumo, network.controls().devices()));
     }
 
     void applySettings(Map<String, String> settings) {
         List<Command> commands = new ArrayList<>();
-        settings.forEach((device, value) -> commands.addAll(TrafficControls.toCommands(device, value)));
+        settings.forEach((device, value) -> {
+            commands.addAll(network.controls().toCommands(device, value));
+            diversions.put(device, network.controls().diversion(device, value));
+        });
+        diversions.values().removeIf(List::isEmpty);
+        boolean lanesChanged = commands.stream().anyMatch(command -> command.variable() == TraciClient.ALLOWED);
         // Buses must choose their lane again, or they stay in a closed lane and wait at its end indefinitely.
         activeTrips.values().stream()
-                .filter(it -> it.type() == TripType.BUS && settings.containsKey(StreetGenerator.BUS_LINE))
+                .filter(it -> it.bus() && lanesChanged)
                 .forEach(bus -> commands.add(Domain.VEHICLE.set(TraciClient.CHOOSE_LANES, bus.vehicle(), null)));
         sumo.send(commands);
     }
@@ -96,79 +110,55 @@ final class SumoRun implements AutoCloseable {
     }
 
     void step() {
-        List<Command> commands = new ArrayList<>();
-        for (Departure departure : demand.departuresAt(second)) {
-            activeTrips.put(departure.vehicle(), departure);
-            commands.add(addVehicle(departure));
-        }
-        commands.add(TraciClient.STEP);
-        sumo.send(commands);
-        second++;
-        TraciClient.Values changes = sumo.send(List.of(
-                Domain.SIMULATION.get(TraciClient.DEPARTED, ""), Domain.SIMULATION.get(TraciClient.ARRIVED, "")));
-        changes.nextStrings().stream()
-                .map(activeTrips::get)
-                .filter(Departure::followsSigns)
-                .forEach(this::divertIfSigned);
-        for (String vehicle : changes.nextStrings()) {
-            finished.add(toTrip(activeTrips.remove(vehicle), 0, true));
+        demand.step(sumo, second++, activeTrips.keySet()).forEach(trip -> activeTrips.put(trip.vehicle(), trip));
+        for (String vehicle : sumo.send(List.of(Domain.SIMULATION.get(TraciClient.ARRIVED, "")))
+                .nextStrings()) {
+            finished.add(new Arrival(activeTrips.remove(vehicle), second));
             if (finished.size() > MAX_FINISHED_TRIPS) {
                 finished.remove();
             }
         }
+        diversions.values().forEach(this::divert);
     }
 
-    private static Command addVehicle(Departure it) {
-        boolean bus = it.type() == TripType.BUS;
-        String type = bus ? "bus" : "car";
-        String lane = bus ? "first" : "free";
-        return Domain.VEHICLE.set(
-                TraciClient.ADD,
-                it.vehicle(),
-                List.of(
-                        it.route().name(),
-                        type,
-                        "now",
-                        lane,
-                        "base",
-                        "max",
-                        "current",
-                        "max",
-                        "current",
-                        "",
-                        "",
-                        "",
-                        0,
-                        0));
-    }
-
-    private void divertIfSigned(Departure driver) {
-        RoadSegment entry = driver.route().roads().getFirst();
-        if (TrafficControls.read(sumo, List.of(StreetGenerator.signId(entry))).containsValue("divert")) {
-            VehicleRoute detour = VehicleRoute.detour(entry);
-            sumo.send(List.of(Domain.VEHICLE.set(TraciClient.ROUTE, driver.vehicle(), detour.name())));
-            activeTrips.put(
-                    driver.vehicle(), new Departure(driver.vehicle(), detour, driver.type(), driver.second(), false));
+    private void divert(List<String> diversion) {
+        for (String vehicle : sumo.send(List.of(Domain.EDGE.get(TraciClient.VEHICLES, diversion.getFirst())))
+                .nextStrings()) {
+            activeTrips.get(vehicle).divert(diversion).ifPresent(trip -> {
+                String[] ahead = trip.driven().stream()
+                        .dropWhile(edge -> !edge.equals(diversion.getFirst()))
+                        .toArray(String[]::new);
+                sumo.send(List.of(Domain.VEHICLE.set(TraciClient.SET_EDGES, vehicle, ahead)));
+                activeTrips.put(vehicle, trip);
+            });
         }
     }
 
-    List<Trip> trips() {
-        List<Trip> trips = new ArrayList<>(finished);
+    /** Returns the trips, with their relation to this corridor. */
+    List<Trip> trips(String corridor) {
+        Function<Departure, TripType> classifier = network.layout().classifier(corridor);
+        List<Trip> trips = new ArrayList<>();
+        finished.forEach(arrival -> trips.add(toTrip(arrival.trip, classifier, arrival.second, true)));
         TraciClient.Values routeIndexes = sumo.send(activeTrips.keySet().stream()
                 .map(vehicle -> Domain.VEHICLE.get(TraciClient.ROUTE_INDEX, vehicle))
                 .toList());
-        for (Departure departure : activeTrips.values()) {
-            int road = (int) Math.max(-1, routeIndexes.nextNumber());
-            trips.add(toTrip(departure, departure.route().freeFlowSecondsFrom(road + 1), false));
+        for (Departure trip : activeTrips.values()) {
+            double remaining = trip.driven().stream()
+                    .skip((long) Math.max(-1, routeIndexes.nextNumber()) + 1)
+                    .map(network.layout().network.edges()::get)
+                    .filter(Objects::nonNull)
+                    .mapToDouble(RoadNetwork.Edge::freeFlowSeconds)
+                    .sum();
+            trips.add(toTrip(trip, classifier, second + remaining, false));
         }
         return trips;
     }
 
-    private Trip toTrip(Departure departure, double remainingSeconds, boolean complete) {
+    private static Trip toTrip(Departure trip, Function<Departure, TripType> classifier, double end, boolean complete) {
         return new Trip(
-                departure.type(),
-                Duration.ofSeconds(departure.second() - TrafficDemand.WARM_UP_SECONDS),
-                second - departure.second() + remainingSeconds,
+                classifier.apply(trip),
+                Duration.ofSeconds(trip.second() - TrafficDemand.WARM_UP_SECONDS),
+                end - trip.second(),
                 complete);
     }
 

@@ -7,26 +7,27 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
-import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 import org.chancery.features.city.twin.simulation.TraciClient.Command;
 import org.chancery.features.city.twin.simulation.TraciClient.Domain;
-import org.chancery.features.city.twin.simulation.TrafficDemand.Departure;
 import org.locationtech.jts.geom.Coordinate;
 
 /** Traffic simulated by SUMO, as measured by the roadside devices. */
 final class SumoTraffic implements TrafficModel {
 
     private final SumoRun run;
-    private final Map<String, TrafficDetector> detectors = TrafficDetector.createAll();
+    private final Map<String, TrafficDetector> detectors;
+    private final TrafficControls controls;
 
     private SumoTraffic(SumoRun run) {
         this.run = run;
+        this.detectors = TrafficDetector.createAll(run.network.layout());
+        this.controls = run.network.controls();
     }
 
-    static SumoTraffic start(SumoNetwork network, TrafficDemand demand) throws IOException {
+    static SumoTraffic start(SumoNetwork network, TripSource demand) throws IOException {
         SumoTraffic traffic = new SumoTraffic(SumoRun.start(network, demand));
         try {
-            traffic.set(StreetGenerator.BUS_LINE, "normal");
+            traffic.run.applySettings(network.controls().defaults());
             for (int i = 0; i < TrafficDemand.WARM_UP_SECONDS; i++) {
                 traffic.step();
             }
@@ -50,31 +51,34 @@ final class SumoTraffic implements TrafficModel {
 
     @Override
     public Map<String, Object> reading(String device) {
-        if (TrafficControls.has(device)) {
-            return Map.of(
-                    TrafficControls.attribute(device),
-                    TrafficControls.read(run.sumo, List.of(device)).get(device));
+        if (detectors.containsKey(device)) {
+            return detectors.get(device).reading();
         }
-        return detectors.containsKey(device)
-                ? detectors.get(device).reading()
-                : readBus(StreetGenerator.FLEET.indexOf(device));
+        if (StreetGenerator.FLEET.contains(device)) {
+            return readBus(StreetGenerator.FLEET.indexOf(device));
+        }
+        return controls.find(device)
+                .map(control -> Map.<String, Object>of(
+                        control.attribute(),
+                        controls.read(run.sumo, List.of(device)).get(device)))
+                .orElse(Map.of());
     }
 
     /** Returns a bus's values. Between trips, and while waiting to enter the city, it is stationary at a terminus. */
     private Map<String, Object> readBus(int index) {
         Optional<Departure> trip = run.activeTrips().stream()
-                .filter(it -> it.type() == TripType.BUS && TrafficDemand.fleetIndex(it) == index)
+                .filter(it -> it.bus() && TrafficDemand.fleetIndex(it) == index)
                 .findFirst();
         if (trip.isEmpty()) {
             return positionValues(TrafficDemand.terminus(index, run.second()).position(), 0);
         }
-        List<RoadSegment> roads = trip.get().route().roads();
+
         TraciClient.Values results = run.sumo.send(List.of(
                 Domain.VEHICLE.get(TraciClient.SPEED, trip.get().vehicle()),
                 Domain.VEHICLE.get(TraciClient.POSITION, trip.get().vehicle())));
         double speed = results.nextNumber();
         return speed < 0
-                ? positionValues(roads.getFirst().from().position(), 0)
+                ? positionValues(TrafficDemand.origin(trip.get()).position(), 0)
                 : positionValues(results.nextPoint(), speed * 3.6);
     }
 
@@ -91,13 +95,16 @@ final class SumoTraffic implements TrafficModel {
 
     @Override
     public Optional<String> set(String device, String value) {
+        if (controls.find(device).isEmpty()) {
+            return Optional.of("unsupported");
+        }
         run.applySettings(Map.of(device, value));
         return Optional.empty();
     }
 
     @Override
-    public List<Trip> trips() {
-        return run.trips();
+    public List<Trip> trips(String corridor) {
+        return run.trips(corridor);
     }
 
     @Override

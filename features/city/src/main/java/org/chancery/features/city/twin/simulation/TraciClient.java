@@ -25,6 +25,7 @@ final class TraciClient {
         LANE(0xa3),
         VEHICLE(0xa4),
         POINT(0xa7),
+        EDGE(0xaa),
         SIMULATION(0xab),
         LANE_AREA(0xad);
 
@@ -63,13 +64,16 @@ final class TraciClient {
     static final int ALLOWED = 0x34;
     static final int SPEED = 0x40;
     static final int POSITION = 0x42;
+    static final int VEHICLE_CLASS = 0x49;
     static final int TYPE = 0x4f;
-    static final int ROUTE = 0x53;
+    static final int EDGES = 0x54;
+    static final int SET_EDGES = 0x57;
     static final int ROUTE_INDEX = 0x69;
     static final int CHOOSE_LANES = 0x6a;
     static final int DEPARTED = 0x74;
     static final int ARRIVED = 0x7a;
     static final int ADD = 0x85;
+    static final int PENDING = 0x94;
     static final int SAVE_STATE = 0x95;
 
     private static final int POSITION_2D = 0x01;

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,7 +41,7 @@ final class TrafficForecaster implements AutoCloseable {
      * @param save writes the simulation state, if any, to the named file
      * @return empty if there is no state, SUMO fails, or other comparisons block this one for a minute
      */
-    List<Outcome> compare(Function<String, Optional<SumoRun.Snapshot>> save, Duration horizon) {
+    List<Outcome> compare(Function<String, Optional<SumoRun.Snapshot>> save, String corridor, Duration horizon) {
         int seconds = Math.clamp(horizon.toSeconds(), MIN_HORIZON_SECONDS, MAX_HORIZON_SECONDS);
         try {
             if (!permit.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
@@ -49,8 +49,12 @@ final class TrafficForecaster implements AutoCloseable {
                 return List.of();
             }
             try {
-                Optional<SumoRun.Snapshot> snapshot = save.apply(STATE_FILE);
-                return snapshot.isEmpty() ? List.of() : simulateAll(snapshot.get(), seconds);
+                Optional<SumoRun.Snapshot> snapshot = save.apply(STATE_FILE)
+                        .filter(saved -> !saved.network()
+                                .layout()
+                                .corridorEdges(corridor)
+                                .isEmpty());
+                return snapshot.isEmpty() ? List.of() : simulateAll(snapshot.get(), corridor, seconds);
             } finally {
                 permit.release();
             }
@@ -64,27 +68,37 @@ final class TrafficForecaster implements AutoCloseable {
         return List.of();
     }
 
-    private List<Outcome> simulateAll(SumoRun.Snapshot snapshot, int seconds)
+    private List<Outcome> simulateAll(SumoRun.Snapshot snapshot, String corridor, int seconds)
             throws InterruptedException, ExecutionException {
-        List<Callable<Outcome>> forks = Stream.of(Plan.values())
-                .<Callable<Outcome>>map(plan -> () -> simulate(snapshot, plan, seconds))
-                .toList();
         try (ExecutorService executor = Executors.newFixedThreadPool(
-                Math.min(forks.size(), Runtime.getRuntime().availableProcessors()),
+                Math.min(Plan.values().length, Runtime.getRuntime().availableProcessors()),
                 DaemonThreads.numbered("city-forecast"))) {
+            // Plans with equal settings share a fork, as on a corridor without bus lines or signs.
+            Map<Map<String, String>, Future<List<Trip>>> bySettings = new HashMap<>();
+            List<Future<List<Trip>>> forks = Stream.of(Plan.values())
+                    .map(plan -> bySettings.computeIfAbsent(
+                            snapshot.network().controls().settingsFor(corridor, plan),
+                            settings -> executor.submit(() -> simulate(snapshot, corridor, plan, seconds))))
+                    .toList();
             List<Outcome> outcomes = new ArrayList<>();
-            for (Future<Outcome> fork : executor.invokeAll(forks)) {
-                outcomes.add(fork.get());
+            for (Plan plan : Plan.values()) {
+                List<Trip> trips = forks.get(plan.ordinal()).get();
+                outcomes.add(new Outcome(
+                        plan,
+                        Trip.meanSeconds(trips, TripType.CORRIDOR),
+                        Trip.meanSeconds(trips, TripType.CROSS),
+                        Trip.meanSeconds(trips, TripType.BUS),
+                        Trip.meanSeconds(trips)));
             }
             return List.copyOf(outcomes);
         }
     }
 
-    private Outcome simulate(SumoRun.Snapshot snapshot, Plan plan, int seconds)
+    private List<Trip> simulate(SumoRun.Snapshot snapshot, String corridor, Plan plan, int seconds)
             throws IOException, InterruptedException {
         try (SumoRun run = SumoRun.fork(snapshot, "forecast-" + plan)) {
             Map<String, String> settings = new LinkedHashMap<>(snapshot.settings());
-            settings.putAll(TrafficControls.settingsFor(plan));
+            settings.putAll(snapshot.network().controls().settingsFor(corridor, plan));
             run.applySettings(settings);
             for (int i = 0; i < seconds; i++) {
                 if (closed || Thread.interrupted()) {
@@ -92,12 +106,7 @@ final class TrafficForecaster implements AutoCloseable {
                 }
                 run.step();
             }
-            List<Trip> trips = run.trips();
-            return new Outcome(
-                    plan,
-                    Trip.meanSeconds(trips, TripType.CORRIDOR),
-                    Trip.meanSeconds(trips, TripType.CROSS),
-                    Trip.meanSeconds(trips, TripType.BUS));
+            return run.trips(corridor);
         }
     }
 

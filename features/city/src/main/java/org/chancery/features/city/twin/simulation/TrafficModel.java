@@ -10,13 +10,13 @@ sealed interface TrafficModel extends AutoCloseable permits SumoTraffic, Recorde
 
     void step();
 
-    /** Returns the current values of a detector, bus, signal, sign or bus line, by attribute. */
+    /** Returns the current values of a detector, bus, signal, sign or bus line, by attribute; empty if it is unknown. */
     Map<String, Object> reading(String device);
 
     /** @return empty if the value was applied, otherwise a reason code */
     Optional<String> set(String device, String value);
 
-    List<Trip> trips();
+    List<Trip> trips(String corridor);
 
     /** @return empty if this model cannot be forked */
     Optional<SumoRun.Snapshot> save(String file);

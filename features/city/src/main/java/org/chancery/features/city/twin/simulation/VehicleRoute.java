@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 
 /** A route through the city, from one edge to another. */
 record VehicleRoute(List<RoadSegment> roads) {
@@ -48,18 +47,7 @@ record VehicleRoute(List<RoadSegment> roads) {
         return roads.getFirst().name() + "-" + roads.getLast().name() + "-" + roads.size();
     }
 
-    TripType tripType() {
-        if (roads.getFirst().isEntry()) {
-            return TripType.CORRIDOR;
-        }
-        return roads.stream().anyMatch(road -> road.to().isOnCorridor()) ? TripType.CROSS : TripType.ELSEWHERE;
-    }
-
-    /** At the limit, from the start of the road of this index. */
-    double freeFlowSecondsFrom(int index) {
-        return roads.stream()
-                .skip(index)
-                .mapToDouble(RoadSegment::freeFlowSeconds)
-                .sum();
+    List<String> edges() {
+        return roads.stream().map(RoadSegment::name).toList();
     }
 }

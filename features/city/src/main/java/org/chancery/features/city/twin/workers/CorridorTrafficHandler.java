@@ -7,9 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TwinReadModel;
 
@@ -36,19 +39,43 @@ record CorridorTrafficHandler(
                         entries, CityVocabulary.FLOW, ReadingWindow.before(range.from(), context.duration("before"))))
                 .orElse(0.0);
         return Map.of(
-                "place", TwinJobContext.nameOf(corridor),
-                "held", locks.acquireOrDetectConflict("traffic", context),
-                "measuresInForce", plans.hasActiveMeasures(context),
-                "detectors", means(entries, CityVocabulary.OCCUPANCY, window).count(),
-                "occupancy", TwinJobContext.round(highestMean(entries, CityVocabulary.OCCUPANCY, window)),
-                "queue", TwinJobContext.round(highestMean(entries, CityVocabulary.QUEUE, window)),
+                "place",
+                TwinJobContext.nameOf(corridor),
+                "held",
+                locks.acquireOrDetectConflict("traffic", context),
+                "measuresInForce",
+                plans.hasActiveMeasures(context),
+                "incidents",
+                countIncidents(corridor),
+                "weather",
+                corridor.value(CityVocabulary.WEATHER).map(String::valueOf).orElse("clear"),
+                "detectors",
+                means(entries, CityVocabulary.OCCUPANCY, window).count(),
+                "occupancy",
+                TwinJobContext.round(highestMean(entries, CityVocabulary.OCCUPANCY, window)),
+                "queue",
+                TwinJobContext.round(highestMean(entries, CityVocabulary.QUEUE, window)),
                 "demand",
-                        jam > 0
-                                ? TwinJobContext.round(100 * highestMean(entries, CityVocabulary.FLOW, window) / jam)
-                                : 100.0,
+                jam > 0 ? TwinJobContext.round(100 * highestMean(entries, CityVocabulary.FLOW, window) / jam) : 100.0,
                 "minutes",
-                        Duration.between(planStart(context, commandPeriod), clock.instant())
-                                .toMinutes());
+                Duration.between(planStart(context, commandPeriod), clock.instant())
+                        .toMinutes());
+    }
+
+    /** Counts the obstructed roads of the corridor and of its diversions. */
+    private long countIncidents(CityEntity corridor) {
+        CityState city = readModel.now();
+        Predicate<CityEntity> member =
+                entity -> entity.links(CityVocabulary.ON_CORRIDOR).contains(corridor.id());
+        Set<String> diversions = city.ofType(CityVocabulary.SIGN).stream()
+                .filter(member)
+                .flatMap(sign -> sign.links(CityVocabulary.DIVERSION).stream())
+                .collect(Collectors.toSet());
+        return city.ofType(CityVocabulary.ROAD).stream()
+                .filter(member.or(road -> diversions.contains(road.id())))
+                .filter(road ->
+                        !road.value(CityVocabulary.INCIDENT).orElse("none").equals("none"))
+                .count();
     }
 
     /** Returns when the plan took effect, or the case's start if the plan was already active. */

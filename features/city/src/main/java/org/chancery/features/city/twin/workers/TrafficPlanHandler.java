@@ -9,6 +9,7 @@ import java.util.function.ToDoubleFunction;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.KnowledgeGraph;
+import org.chancery.features.city.twin.TrafficControl;
 import org.chancery.features.city.twin.TrafficForecastService;
 import org.chancery.features.city.twin.TrafficForecastService.Outcome;
 import org.chancery.features.city.twin.TrafficForecastService.Plan;
@@ -17,23 +18,10 @@ import org.chancery.features.city.twin.workers.DeviceCommandIssuer.DesiredSettin
 /** Compares and applies traffic plans for a corridor. {@code NONE} is the normal state. */
 record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts, DeviceCommandIssuer commands) {
 
-    /** The setting of one device type, by default and from a given plan upwards. */
-    private record Control(String type, String attribute, String defaultValue, Plan firstPlan, String value) {
-
-        DesiredSetting settingFor(String device, Plan plan) {
-            boolean active = plan.compareTo(firstPlan) >= 0;
-            return new DesiredSetting(device, attribute, active ? value : defaultValue, !active);
-        }
-    }
-
-    private static final List<Control> CONTROLS = List.of(
-            new Control(CityVocabulary.SIGNAL, CityVocabulary.PROGRAMME, "normal", Plan.A, "peak"),
-            new Control(CityVocabulary.BUS_LINE, CityVocabulary.SERVICE, "normal", Plan.B, "priority"),
-            new Control(CityVocabulary.SIGN, CityVocabulary.MESSAGE, "blank", Plan.C, "divert"));
-
     /**
      * Forecasts each plan. Returns a display line per route ({@code tripsCross}) and, in per cent, the saving along
-     * the corridor ({@code gainC}), the cost across it ({@code riseC}) and the advantage over each lesser plan ({@code leadCA}).
+     * the corridor ({@code gainC}), the cost across it ({@code riseC}), the cost for all trips ({@code overallC})
+     * and the advantage over each lesser plan ({@code leadCA}).
      * {@code effectWithout} is published next to the effect measured later.
      */
     Map<String, Object> compare(TwinJobContext context) {
@@ -48,12 +36,17 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
                 new HashMap<>(Map.of("forecast", "made", "effectWithout", TwinJobContext.round(baseline.corridor())));
         variables.put("tripsCorridor", formatTrips(outcomes, Outcome::corridor));
         variables.put("tripsCross", formatTrips(outcomes, Outcome::cross));
+        variables.put("tripsOverall", formatTrips(outcomes, Outcome::overall));
         variables.put("tripsBus", formatTrips(outcomes, Outcome::bus));
         for (Outcome outcome : outcomes.subList(1, outcomes.size())) {
             double gain = percentSaved(baseline.corridor(), outcome.corridor(), baseline);
             double rise = TwinJobContext.round(100 * outcome.cross() / baseline.cross() - 100);
             variables.put("gain" + outcome.plan(), gain);
             variables.put("rise" + outcome.plan(), rise);
+            // Rounded up, so that the smallest loss counts as one.
+            variables.put(
+                    "overall" + outcome.plan(),
+                    Math.ceil(1000 * (outcome.overall() - baseline.overall()) / baseline.overall()) / 10 + 0.0);
             for (Outcome lesser : outcomes.subList(1, outcome.plan().ordinal())) {
                 variables.put(
                         "lead" + outcome.plan() + lesser.plan(),
@@ -116,9 +109,13 @@ record TrafficPlanHandler(KnowledgeGraph graph, TrafficForecastService forecasts
 
     private List<DesiredSetting> requiredSettings(
             TwinJobContext context, Map<String, List<String>> affected, Plan plan) {
-        return CONTROLS.stream()
+        return TrafficControl.ALL.stream()
                 .flatMap(control -> affected.getOrDefault(control.type(), List.of()).stream()
-                        .map(device -> control.settingFor(device, plan)))
+                        .map(device -> new DesiredSetting(
+                                device,
+                                control.attribute(),
+                                control.valueFor(plan),
+                                control.valueFor(plan).equals(control.defaultValue()))))
                 .filter(setting -> commands.isNeeded(context, setting))
                 .toList();
     }

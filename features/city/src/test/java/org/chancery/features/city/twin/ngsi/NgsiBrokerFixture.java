@@ -19,7 +19,7 @@ import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
 import org.chancery.ledger.ClusterMessaging;
 
 /** A broker on the real journal, read model and shapes, with a clock set to noon and HTTP subscribers. */
-final class NgsiBrokerFixture implements AutoCloseable {
+public final class NgsiBrokerFixture implements AutoCloseable {
 
     static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
 
@@ -27,13 +27,13 @@ final class NgsiBrokerFixture implements AutoCloseable {
     final FakeHttpSubscriber receiver = new FakeHttpSubscriber();
     final Map<String, Actor> accounts =
             new ConcurrentHashMap<>(Map.of(NgsiClientFixture.OPERATOR.personId(), NgsiClientFixture.OPERATOR));
-    final TwinFixture twin;
-    final NgsiContextBroker broker;
+    public final TwinFixture twin;
+    public final NgsiContextBroker broker;
     final NgsiClientFixture operator;
 
     private final JenaKnowledgeGraph graph;
 
-    NgsiBrokerFixture(Path directory, String... moreHosts) throws Exception {
+    public NgsiBrokerFixture(Path directory, String... moreHosts) throws Exception {
         twin = TwinFixture.start(directory, clock);
         twin.becomeLeader();
         graph = new JenaKnowledgeGraph(twin.journal(), twin.readModel(Actor.TWIN));

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.Point;
 
@@ -49,6 +50,7 @@ class RegisterImporterTest {
     private final List<Grant> grants = new ArrayList<>();
     private final List<Entry> written = new ArrayList<>();
     private boolean declared = true;
+    private String followed = "companies";
     private int entriesRead;
 
     private TwinFixture twin;
@@ -73,7 +75,7 @@ class RegisterImporterTest {
     }
 
     private Changes changes(String register, String after) {
-        if (!declared || !register.equals("companies")) {
+        if (!declared || !register.equals(followed)) {
             throw new EngineException.NotFound("register", register);
         }
         int from = after.isEmpty() ? 0 : Integer.parseInt(after);
@@ -176,6 +178,34 @@ class RegisterImporterTest {
                 .anyMatch(it -> it.name("en").equals("近水"))
                 .filteredOn(it -> it.links(CityVocabulary.IN_BUILDING).isEmpty())
                 .hasSize(2_000);
+    }
+
+    @Test
+    void parcelKeepsItsImportedBoundaryOrElseAppearsAtItsAddressUntilItIsClosed() {
+        followed = "land-parcels";
+        Geometry boundary =
+                new GeometryFactory().createPoint(new Coordinate(113, 28)).buffer(0.001);
+        twin.describe(List.of(CityEntity.of(CityVocabulary.PARCEL, "A").withLocation(boundary)));
+        write("A", false, Map.of("location", "磨坊巷5号", "area", 96.5, "landUse", "industrial"));
+        write("B", false, Map.of("location", "磨坊巷4号", "area", 80, "landUse", "residential"));
+        importer.poll();
+        CityEntity mill = building("4", "The Mill", "磨坊巷4号").withLocation(boundary);
+        twin.describe(List.of(mill));
+        importer.poll();
+
+        assertThat(twin.readModel().now().ofType(CityVocabulary.PARCEL))
+                .extracting(
+                        it -> it.value("use").orElseThrow(),
+                        it -> it.value("area").orElseThrow(),
+                        CityEntity::location,
+                        it -> it.links("building"))
+                .containsExactly(
+                        tuple("industry", 96.5, Optional.of(boundary), List.of()),
+                        tuple("dwelling", 80.0, Optional.empty(), List.of(mill.id())));
+
+        write("A", true, Map.of());
+        importer.poll();
+        assertThat(twin.readModel().now().ofType(CityVocabulary.PARCEL)).hasSize(1);
     }
 
     @Test

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.ManuallySetClock;
+import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink.Report;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.SimulationSetup;
+import org.chancery.features.city.twin.TrafficControl;
 import org.chancery.features.city.twin.TrafficForecastService.Plan;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.quality.ReadingQualityAssessor;
@@ -73,8 +75,11 @@ final class CitySimulationFixture implements AutoCloseable {
     }
 
     void apply(Plan plan) {
-        TrafficControls.settingsFor(plan)
-                .forEach((device, value) -> simulation.applyCommand(device, TrafficControls.attribute(device), value));
+        simulation.entities().stream()
+                .filter(device -> !device.links(CityVocabulary.ON_CORRIDOR).isEmpty())
+                .forEach(device -> TrafficControl.of(device)
+                        .ifPresent(control ->
+                                simulation.applyCommand(device.id(), control.attribute(), control.valueFor(plan))));
     }
 
     Report lastReport(String device) {

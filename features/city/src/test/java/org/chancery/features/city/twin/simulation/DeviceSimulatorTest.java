@@ -51,7 +51,8 @@ class DeviceSimulatorTest {
 
         assertThat(fixture.simulation.applyCommand(signal, CityVocabulary.PROGRAMME, "peak"))
                 .contains("recording");
-        assertThat(fixture.simulation.compare(ofMinutes(10))).isEmpty();
+        assertThat(fixture.simulation.compare(SyntheticCity.CORRIDOR, ofMinutes(10)))
+                .isEmpty();
         fixture.runSeconds(1);
         assertThat(fixture.lastReport(signal).values()).containsEntry(CityVocabulary.PROGRAMME, "normal");
     }

@@ -78,7 +78,7 @@ class SumoTrafficTest {
             fixture.apply(Plan.NONE);
             fixture.runSeconds(300);
 
-            assertThat(fixture.simulation.trips())
+            assertThat(fixture.simulation.trips(SyntheticCity.CORRIDOR))
                     .filteredOn(
                             it -> it.type() == TripType.BUS && it.departure().toSeconds() <= 300)
                     .hasSize(6)
@@ -94,7 +94,7 @@ class SumoTrafficTest {
             control.runSeconds(420);
             Set<ProcessHandle> before = simulators();
 
-            List<Outcome> outcomes = forecasting.simulation.compare(Duration.ofMinutes(5));
+            List<Outcome> outcomes = forecasting.simulation.compare(SyntheticCity.CORRIDOR, Duration.ofMinutes(5));
 
             assertThat(outcomes).extracting(Outcome::plan).containsExactly(Plan.values());
             assertThat(outcomes.get(1).corridor())
@@ -118,7 +118,8 @@ class SumoTrafficTest {
 
             assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "peak"))
                     .contains("offline");
-            assertThat(fixture.simulation.compare(Duration.ofMinutes(1))).isEmpty();
+            assertThat(fixture.simulation.compare(SyntheticCity.CORRIDOR, Duration.ofMinutes(1)))
+                    .isEmpty();
             assertThatThrownBy(() -> fixture.runSeconds(1))
                     .isInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("SUMO has failed");

@@ -113,7 +113,7 @@ class TrafficReliefSimulationTest {
                     fixture.apply(plan);
                 }
                 if (second >= TrafficDemand.RUSH_SECONDS) {
-                    trips = fixture.simulation.trips().stream()
+                    trips = fixture.simulation.trips(SyntheticCity.CORRIDOR).stream()
                             .filter(it -> !it.departure().isNegative()
                                     && it.departure().toSeconds() < TrafficDemand.RUSH_SECONDS)
                             .toList();

@@ -42,10 +42,10 @@ final class CityJobFixture implements DeviceCommandService, TrafficForecastServi
 
     /** Plan C is the fastest, at the cost of cross traffic. */
     volatile List<Outcome> forecast = List.of(
-            new Outcome(Plan.NONE, 750, 180, 700),
-            new Outcome(Plan.A, 390, 184, 400),
-            new Outcome(Plan.B, 375, 185, 330),
-            new Outcome(Plan.C, 300, 207, 300));
+            new Outcome(Plan.NONE, 750, 180, 700, 465),
+            new Outcome(Plan.A, 390, 184, 400, 287),
+            new Outcome(Plan.B, 375, 185, 330, 280),
+            new Outcome(Plan.C, 300, 207, 300, 253));
 
     private final JenaKnowledgeGraph graph;
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.TwinTopics;
 import org.chancery.features.city.api.CityCaseService;
@@ -19,6 +20,7 @@ import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.ReadingQuality;
@@ -70,6 +72,24 @@ class CityJobHandlersTest {
     }
 
     @Test
+    void incidentsOnTheCorridorAndItsDiversionsAreReadWithTheWeather() {
+        assertThat(runJob("twin-corridor", CORRIDOR))
+                .containsEntry("incidents", 0L)
+                .containsEntry("weather", "clear");
+        CityState state = city.twin.readModel().now();
+        city.twin.describe(List.of(state.entity(CORRIDOR).orElseThrow().withProperty("weather", "snow")));
+        city.twin.describe(Stream.of("C3D3", "C2D2", "C1D1")
+                .map(road -> state.entity(CityVocabulary.id("Road", road))
+                        .orElseThrow()
+                        .withProperty("incident", "accident"))
+                .toList());
+
+        assertThat(runJob("twin-corridor", CORRIDOR))
+                .containsEntry("incidents", 2L)
+                .containsEntry("weather", "snow");
+    }
+
+    @Test
     void corridorIsHeldByOneCaseUntilThatHasEnded() {
         Job second = new Job("job", "twin-corridor", "second", "read", Map.of("subject", CORRIDOR), PROPERTIES);
         assertThat(runJob("twin-corridor", CORRIDOR)).containsEntry("held", false);
@@ -82,7 +102,7 @@ class CityJobHandlersTest {
     @Test
     void plansAreComparedInPerCentOrNotAtAll() {
         assertThat(runJob("twin-what-if", CORRIDOR))
-                .containsAllEntriesOf(Map.of("gainB", 50.0, "riseC", 15.0, "leadCA", 12.0))
+                .containsAllEntriesOf(Map.of("gainB", 50.0, "riseC", 15.0, "leadCA", 12.0, "overallB", -39.7))
                 .containsEntry("tripsCorridor", "750 s → A: 390 s (-48.0%) · B: 375 s (-50.0%) · C: 300 s (-60.0%)")
                 .containsEntry("tripsCross", "180 s → A: 184 s (+2.2%) · B: 185 s (+2.8%) · C: 207 s (+15.0%)")
                 .containsEntry("tripsBus", "700 s → A: 400 s (-42.9%) · B: 330 s (-52.9%) · C: 300 s (-57.1%)");

@@ -1,0 +1,2 @@
+/** The city's commands. */
+package org.chancery.features.city.cli;

@@ -1,0 +1,180 @@
+package org.chancery.features.city.console.dashboard;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.Widgets;
+import org.chancery.engine.EngineException;
+import org.chancery.features.city.console.dashboard.CityActionBar.Action;
+import org.chancery.features.city.console.dashboard.CityActionBar.Form;
+import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityState;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.NgsiService;
+import org.chancery.features.city.twin.RoadRouter;
+import org.locationtech.jts.geom.Geometry;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Lets an operator edit corridors, signal plans, diversions, incidents and weather for the selected entity. A route is
+ * drawn with two selections, on the map or in the table; the first is kept in the URL.
+ */
+record TrafficPlanEditor(CityContext context, CityViewModel view, CityEntity selected) {
+
+    private static final List<String> EXTRA_GREEN =
+            IntStream.rangeClosed(0, 30).mapToObj(String::valueOf).toList();
+
+    /** Returns the roads of the route that is being drawn; empty if there is none. */
+    static List<CityEntity> draftRoute(CityViewModel view) {
+        RoadRouter router = new RoadRouter(view.snapshot().state());
+        String to = view.location().get(Param.ENTITY);
+        return start(view)
+                .map(from -> isSign(from) ? router.findDiversion(from, to) : router.findRoute(from.id(), to))
+                .filter(roads -> roads.size() > 1)
+                .orElse(List.of());
+    }
+
+    /** Returns the route that is being drawn, or else the selected sign's diversion. */
+    static Optional<Geometry> highlight(CityViewModel view) {
+        CityState city = view.snapshot().state();
+        List<CityEntity> roads = start(view).isPresent()
+                ? draftRoute(view)
+                : city.entity(view.location().get(Param.ENTITY)).stream()
+                        .flatMap(sign -> sign.links(CityVocabulary.DIVERSION).stream())
+                        .flatMap(id -> city.entity(id).stream())
+                        .toList();
+        return Optional.of(roads).filter(any -> !roads.isEmpty()).map(RoadRouter::outline);
+    }
+
+    private static Optional<CityEntity> start(CityViewModel view) {
+        return view.snapshot().state().entity(view.location().get(Param.FROM));
+    }
+
+    private static boolean isSign(CityEntity entity) {
+        return entity.type().equals(CityVocabulary.SIGN);
+    }
+
+    /** Returns the link that starts drawing, or says what to do next. */
+    Div guide() {
+        Optional<CityEntity> from = start(view);
+        String kind = isSign(from.orElse(selected)) ? "diversion" : "corridor";
+        if (from.isEmpty()) {
+            boolean canStart = !selected.links(
+                            isSign(selected) ? CityVocabulary.ON_CORRIDOR : CityVocabulary.NEXT_ROADS)
+                    .isEmpty();
+            return canStart
+                    ? new Div(new Paragraph(CityViewModel.link(
+                            view.location().withLayer(MapLayer.TRAFFIC).with(Param.FROM, selected.id()),
+                            view.t("city.draw." + kind))))
+                    : new Div();
+        }
+        int roads = draftRoute(view).size();
+        String next = from.get().id().equals(selected.id())
+                ? "city.draw." + kind + ".next"
+                : roads == 0 ? "city.draw.no-route" : "city.draw.route";
+        return Widgets.box(
+                "inset",
+                new Paragraph(view.t(next, view.name(from.get().id()), roads)),
+                CityViewModel.link(view.location().without(Param.FROM), view.t("city.draw.stop")));
+    }
+
+    /** @param hasOpenCase whether a case concerns the selected entity */
+    List<Action> actions(boolean hasOpenCase) {
+        if (start(view).isPresent()) {
+            List<String> route = draftRoute(view).stream().map(CityEntity::id).toList();
+            return route.isEmpty()
+                    ? List.of()
+                    : List.of(start(view)
+                            .filter(TrafficPlanEditor::isSign)
+                            .map(sign -> saveDiversion(sign, route))
+                            .orElseGet(() -> saveCorridor(route)));
+        }
+        return switch (selected.type()) {
+            case CityVocabulary.ROAD ->
+                List.of(choice(CityVocabulary.INCIDENT, List.of("none", "accident", "roadworks"), text -> text));
+            case CityVocabulary.SIGNAL -> List.of(choice(CityVocabulary.EXTRA_GREEN, EXTRA_GREEN, Integer::valueOf));
+            case CityVocabulary.CORRIDOR -> {
+                Action weather = choice(CityVocabulary.WEATHER, List.of("clear", "rain", "fog", "snow"), text -> text);
+                Action delete = new Action(
+                        "delete-corridor",
+                        () -> new Form(List.of(), () -> send("DELETE", "/corridors/" + encode(selected), Map.of())));
+                yield hasOpenCase ? List.of(weather) : List.of(weather, delete);
+            }
+            default -> List.of();
+        };
+    }
+
+    private Action saveCorridor(List<String> route) {
+        return new Action("save-corridor", () -> {
+            LabelledField name = LabelledField.textInput(
+                            "city-name", view.t("city.draw.name"), view.t("city.draw.name.hint"))
+                    .with("maxlength", "60");
+            return new Form(List.of(name), () -> {
+                send(
+                        "POST",
+                        "/corridors",
+                        Map.of("name", name.value(), "from", route.getFirst(), "to", route.getLast()));
+                view.location().without(Param.FROM).navigate();
+            });
+        });
+    }
+
+    private Action saveDiversion(CityEntity sign, List<String> route) {
+        return new Action(
+                "save-diversion",
+                () -> new Form(List.of(), () -> {
+                    set(sign, CityVocabulary.DIVERSION, Map.of("object", route));
+                    view.location().without(Param.FROM).navigate();
+                }));
+    }
+
+    private Action choice(String attribute, List<String> options, Function<String, Object> parser) {
+        return new Action(attribute, () -> {
+            LabelledField field = LabelledField.select(
+                    "city-choice",
+                    view.formatter().attribute(attribute),
+                    view.t("city.act.unchosen"),
+                    options,
+                    option -> view.formatter().value(attribute, parser.apply(option)));
+            return new Form(
+                    List.of(field),
+                    () -> set(selected, attribute, options.contains(field.value()) ? parser.apply(field.value()) : ""));
+        });
+    }
+
+    private void set(CityEntity entity, String attribute, Object value) {
+        send("POST", "/entities/" + encode(entity) + "/attrs", Map.of(attribute, value));
+    }
+
+    private static String encode(CityEntity entity) {
+        return URLEncoder.encode(entity.id(), StandardCharsets.UTF_8);
+    }
+
+    private void send(String method, String target, Map<String, Object> body) {
+        NgsiService.Response response = context.twin()
+                .ngsi()
+                .handle(
+                        context.actor(),
+                        NgsiService.Request.json(
+                                method, target, JsonMapper.shared().writeValueAsBytes(body)));
+        if (response.status() >= 300) {
+            throw new EngineException.InvalidInput(
+                    "",
+                    response.status() == 409 ? "city.problem.corridor-in-use" : "city.problem.not-saved",
+                    Map.of(
+                            "detail",
+                            JsonMapper.shared()
+                                    .readTree(response.body())
+                                    .path("detail")
+                                    .asString()));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.chancery.features.city.console.oncall;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.features.alerts.OnCallService;
+import org.chancery.features.alerts.OnCallService.Notice;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the due alerts through one channel. Unlike notifications to applicants, they are recorded after they are sent: a
+ * crash may repeat an alert, but cannot lose it. Not thread-safe.
+ */
+final class AlertDispatcher implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AlertDispatcher.class);
+    private static final int MAX_NOTICES_PER_SEND = 100;
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+
+    private record Backoff(Instant failedAt, Duration delay) {}
+
+    private final OnCallService onCall;
+    private final AlertChannel channel;
+    private final InstantSource clock;
+    private final Map<String, Backoff> backoffs = new HashMap<>();
+
+    /** Sent but not yet committed, for example for lack of a quorum. Nothing more is sent until they are. */
+    private final List<OnCallService.NoticeKey> unrecorded = new ArrayList<>();
+
+    AlertDispatcher(OnCallService onCall, AlertChannel channel, InstantSource clock) {
+        this.onCall = onCall;
+        this.channel = channel;
+        this.clock = clock;
+    }
+
+    @Override
+    public void run() {
+        try {
+            recordSent();
+            Set<String> reachable = new HashSet<>(channel.recipients());
+            reachable.removeIf(this::isBackingOff); // the next level stands in for an operator whose mail fails
+            onCall.findDue(Actor.TWIN, reachable).stream()
+                    .collect(Collectors.groupingBy(notice -> notice.key().recipient()))
+                    .forEach(this::send);
+            recordSent();
+        } catch (EngineException e) {
+            LOG.info("Sending alerts is delayed: {}", e.code());
+        } catch (RuntimeException e) {
+            LOG.error("Sending alerts failed and will be retried", e);
+        }
+    }
+
+    private boolean isBackingOff(String recipient) {
+        Backoff backoff = backoffs.get(recipient);
+        return backoff != null
+                && Duration.between(backoff.failedAt(), clock.instant()).abs().compareTo(backoff.delay()) < 0;
+    }
+
+    private void send(String recipient, List<Notice> due) {
+        List<Notice> batch = due.stream().limit(MAX_NOTICES_PER_SEND).toList();
+        List<Notice> accepted = channel.send(recipient, batch);
+        accepted.forEach(notice -> unrecorded.add(notice.key()));
+        Backoff before = backoffs.remove(recipient);
+        if (accepted.isEmpty()) {
+            Duration delay = before == null
+                    ? MIN_BACKOFF
+                    : Collections.min(List.of(before.delay().multipliedBy(2), MAX_BACKOFF));
+            backoffs.put(recipient, new Backoff(clock.instant(), delay));
+        }
+    }
+
+    private void recordSent() {
+        if (!unrecorded.isEmpty()) {
+            onCall.recordDelivered(Actor.TWIN, List.copyOf(unrecorded));
+            unrecorded.clear();
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package org.chancery.features.city.twin.importer;
+
+/** A problem with a file or one of its rows. Its text is the message {@link #messageKey()}, with the detail as {0}. */
+public final class CityImportException extends RuntimeException {
+
+    private static final int MAX_DETAIL_LENGTH = 300;
+
+    private final String code;
+    private final String detail;
+
+    public CityImportException(String code, Object detail) {
+        super(null, null, false, false);
+        String text = String.valueOf(detail).replaceAll("\\p{Cc}+", " "); // may quote the file, and reach a terminal
+        this.code = code;
+        this.detail = text.substring(0, Math.min(text.length(), MAX_DETAIL_LENGTH));
+    }
+
+    public String messageKey() {
+        return "city.import.problem." + code;
+    }
+
+    public String detail() {
+        return detail;
+    }
+
+    @Override
+    public String getMessage() {
+        return code + ": " + detail;
+    }
+}

@@ -1,0 +1,60 @@
+package org.chancery.features.city.twin.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.util.Optional;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.apache.commons.csv.DuplicateHeaderMode;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.locationtech.jts.geom.Coordinate;
+
+/** Reads devices from CSV (RFC 4180) in UTF-8. Rows are numbered as in a spreadsheet. */
+record DeviceCsvReader(CityFile file, ImportRows rows) {
+
+    private static final CSVFormat FORMAT = CSVFormat.DEFAULT
+            .builder()
+            .setHeader()
+            .setIgnoreHeaderCase(true)
+            .setTrim(true)
+            .setDuplicateHeaderMode(DuplicateHeaderMode.DISALLOW)
+            .get();
+    private static final int BYTE_ORDER_MARK = 0xfeff;
+
+    void read() throws IOException {
+        try (BufferedReader text = new BufferedReader(new InputStreamReader(file.open(), UTF_8))) {
+            text.mark(1);
+            if (text.read() != BYTE_ORDER_MARK) {
+                text.reset();
+            }
+            CSVParser parser = FORMAT.parse(text);
+            for (CSVRecord row : parser) {
+                if (row.stream().anyMatch(value -> value.contains("\ufffd"))) {
+                    throw new CityImportException("encoding", parser.getCurrentLineNumber());
+                }
+                rows.add(String.valueOf(parser.getCurrentLineNumber()), () -> toEntity(row));
+            }
+        }
+    }
+
+    private CityEntity toEntity(CSVRecord row) {
+        if (!row.isConsistent()) {
+            throw new CityImportException("columns", row.size());
+        }
+        ColumnMapper columns = new ColumnMapper(name -> row.isMapped(name) ? row.get(name) : "");
+        CityEntity entity = columns.toEntity(file.defaultType());
+        Optional<Double> x = columns.number(CityVocabulary.LONGITUDE);
+        Optional<Double> y = columns.number(CityVocabulary.LATITUDE);
+        if (x.isPresent() != y.isPresent()) {
+            throw new CityImportException("missing", x.isEmpty() ? CityVocabulary.LONGITUDE : CityVocabulary.LATITUDE);
+        }
+        return x.isEmpty()
+                ? entity
+                : entity.withLocation(ImportRows.GEOMETRIES.createPoint(new Coordinate(x.get(), y.get())));
+    }
+}

@@ -1,0 +1,192 @@
+package org.chancery.features.city.twin.ingest;
+
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityState;
+import org.chancery.features.city.twin.CityVocabulary;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Declares where a gateway's JSON has its readings; see {@code docs/how-to/connect-a-gateway.md}. Paths are JSON Pointers
+ * (RFC 6901). Immutable.
+ *
+ * @param records the path of a record or an array of records; empty for the whole message
+ * @param device a path in the record; {@code topic:N} for the Nth level of the topic; or {@code key} if the records are
+ *     the members of an object, named after their devices
+ * @param time a path in the record; without one, the time of arrival applies
+ * @param values by attribute
+ */
+public record GatewayMapping(
+        JsonPointer records, String device, Optional<JsonPointer> time, Map<String, ValueSource> values) {
+
+    private static final String BY_KEY = "key";
+    private static final String BY_TOPIC = "topic:";
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}(\\.\\d{1,15})?");
+
+    /** Larger timestamps are in milliseconds. As seconds, this is the year 5138; as milliseconds, 1973. */
+    private static final double MAX_EPOCH_SECONDS = 1e11;
+
+    /** @param scale the factor that converts a number to the twin's unit */
+    record ValueSource(JsonPointer path, double scale) {}
+
+    /** @param deviceKey the gateway's name for the device */
+    record MappedReport(String deviceKey, Instant time, Map<String, Object> values) {}
+
+    /** Returns the mapping of the gateway with this login, if it has a valid one. */
+    static Optional<GatewayMapping> find(CityState city, String login) {
+        return city.entity(CityVocabulary.id(CityVocabulary.GATEWAY, login))
+                .filter(entity -> entity.type().equals(CityVocabulary.GATEWAY)
+                        && validate(entity).isEmpty())
+                .map(GatewayMapping::of);
+    }
+
+    /** Returns what is wrong with a gateway's mapping, in English; empty for any other entity. */
+    public static Optional<String> validate(CityEntity entity) {
+        try {
+            Optional.of(entity)
+                    .filter(it -> it.type().equals(CityVocabulary.GATEWAY))
+                    .ifPresent(GatewayMapping::of);
+            return Optional.empty();
+        } catch (IllegalArgumentException invalid) {
+            return Optional.of("mapping: " + invalid.getMessage());
+        }
+    }
+
+    private static GatewayMapping of(CityEntity gateway) {
+        JsonNode json = JsonMapper.shared()
+                .valueToTree(gateway.value(CityVocabulary.MAPPING).orElse(Map.of()));
+        require(
+                Set.of("records", "device", "time", "values").containsAll(json.propertyNames()),
+                "its members are records, device, time and values.");
+        String device = json.path("device").asString("");
+        require(device.matches("/.+|key|topic:[1-9]"), "device is a path such as /id, or topic:N, or key.");
+        Map<String, ValueSource> values = new LinkedHashMap<>();
+        json.path("values").forEachEntry((attribute, source) -> {
+            require(
+                    ReportProcessor.ATTRIBUTE_NAME.matcher(attribute).matches(),
+                    attribute + " is not an attribute name.");
+            require(
+                    !source.isObject()
+                            || source.size() == 2 && source.path("scale").isNumber(),
+                    attribute + " is a path, or an object with path and scale.");
+            values.put(
+                    attribute,
+                    new ValueSource(
+                            parsePath(source.isObject() ? source.path("path") : source),
+                            source.path("scale").asDouble(1)));
+        });
+        require(!values.isEmpty(), "values needs a path for at least one attribute.");
+        return new GatewayMapping(
+                json.optional("records").map(GatewayMapping::parsePath).orElse(JsonPointer.empty()),
+                device,
+                json.optional("time").map(GatewayMapping::parsePath),
+                values);
+    }
+
+    private static JsonPointer parsePath(JsonNode path) {
+        require(path.asString("").startsWith("/"), "a path starts with a slash, as in /object/pm25.");
+        return JsonPointer.compile(path.asString());
+    }
+
+    /**
+     * Extracts the reports. Records without any declared value, such as status messages, are ignored.
+     *
+     * @throws IllegalArgumentException if the message is not JSON, or a report lacks its device or time
+     */
+    List<MappedReport> apply(IngestQueue.Delivery delivery) {
+        JsonNode content;
+        try {
+            content = JsonMapper.shared().readTree(delivery.payload()).at(records);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException("The message is not JSON.");
+        }
+        List<MappedReport> reports = new ArrayList<>();
+        BiConsumer<String, JsonNode> collect = (key, group) -> {
+            for (JsonNode item : group.isArray() ? group : List.of(group)) {
+                Map<String, Object> found = readValues(item);
+                if (!found.isEmpty()) {
+                    reports.add(new MappedReport(
+                            key.isEmpty() ? readDevice(item, delivery.topic()) : key,
+                            time.map(item::at)
+                                    .map(GatewayMapping::parseTime)
+                                    .orElse(delivery.arrivedAt())
+                                    .truncatedTo(ChronoUnit.MILLIS),
+                            found));
+                }
+            }
+        };
+        if (device.equals(BY_KEY)) {
+            content.forEachEntry(collect);
+        } else {
+            collect.accept("", content);
+        }
+        reports.sort(Comparator.comparing(MappedReport::time));
+        return reports;
+    }
+
+    private String readDevice(JsonNode item, String topic) {
+        String key = device.startsWith(BY_TOPIC)
+                ? Stream.of(topic.split("/"))
+                        .skip(Integer.parseInt(device.substring(BY_TOPIC.length())) - 1)
+                        .findFirst()
+                        .orElse("")
+                : item.at(device).asString("");
+        require(!key.isEmpty(), "A record has no device at " + device + ".");
+        return key;
+    }
+
+    private Map<String, Object> readValues(JsonNode item) {
+        Map<String, Object> found = new LinkedHashMap<>();
+        values.forEach((attribute, source) -> {
+            JsonNode value = item.at(source.path());
+            if (isNumber(value)) { // in decimal, so that 123 × 0.1 is 12.3
+                found.put(
+                        attribute,
+                        new BigDecimal(value.asString())
+                                .multiply(BigDecimal.valueOf(source.scale()))
+                                .doubleValue());
+            } else if (value.isString() || value.isBoolean()) {
+                found.put(attribute, value.asString());
+            }
+        });
+        return found;
+    }
+
+    private static Instant parseTime(JsonNode value) {
+        try {
+            double millis = isNumber(value)
+                    ? value.asDouble() * (value.asDouble() < MAX_EPOCH_SECONDS ? 1000 : 1)
+                    : Instant.parse(value.asString("")).toEpochMilli();
+            require(millis >= 0 && millis < MAX_EPOCH_SECONDS * 1000, "A record's time is out of range.");
+            return Instant.ofEpochMilli(Math.round(millis));
+        } catch (DateTimeException | ArithmeticException | JacksonException e) {
+            throw new IllegalArgumentException("A record's time must be RFC 3339, or epoch seconds or milliseconds.");
+        }
+    }
+
+    private static boolean isNumber(JsonNode value) {
+        return value.isNumber() || NUMBER.matcher(value.asString("")).matches();
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

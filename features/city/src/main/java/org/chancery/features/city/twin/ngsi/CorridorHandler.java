@@ -1,0 +1,128 @@
+package org.chancery.features.city.twin.ngsi;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityState;
+import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.DeviceCommand;
+import org.chancery.features.city.twin.NgsiService;
+import org.chancery.features.city.twin.RoadRouter;
+import org.chancery.features.city.twin.SensorReading;
+import org.chancery.features.city.twin.TrafficControl;
+
+/**
+ * Handles {@code corridors}, our extension with which operators define corridors. They choose only the roads. The links of
+ * signals, signs and detectors follow from the topology that administrators maintain, and commands still need a case.
+ */
+record CorridorHandler(EntityWriter writer) {
+
+    private static final int DEFAULT_EXTRA_GREEN_SECONDS = 10;
+    private static final int MAX_NAME_LENGTH = 60;
+
+    NgsiService.Response addRoute(NgsiExchange exchange) {
+        exchange.allowParameters();
+        Map<String, Object> body = NgsiJson.asObject(exchange.body(), "a corridor", Set.of("name", "from", "to"));
+        String name = NgsiJson.asString(body.get("name"), "name").strip();
+        NgsiException.require(
+                !name.isEmpty() && name.length() <= MAX_NAME_LENGTH,
+                "A name has 1 to " + MAX_NAME_LENGTH + " characters.");
+        writer.write(exchange, changes -> {
+            CityState city = exchange.readModel().now();
+            List<CityEntity> roads = new RoadRouter(city)
+                    .findRoute(NgsiJson.asUri(body.get("from"), "from"), NgsiJson.asUri(body.get("to"), "to"));
+            NgsiException.require(
+                    roads.size() > 1, "There is no route of 2 to " + RoadRouter.MAX_ROADS + " roads between them.");
+            CityEntity corridor = city.ofType(CityVocabulary.CORRIDOR).stream()
+                    .filter(known ->
+                            known.name("en").equals(name) || known.name("zh-CN").equals(name))
+                    .findFirst()
+                    .orElseGet(() -> CityEntity.of(CityVocabulary.CORRIDOR, exchange.id())
+                            .withProperty(CityVocabulary.NAME, name));
+            changes.allowTopologyChanges();
+            Stream<CityEntity> earlier =
+                    members(city, corridor.id()).filter(member -> member.type().equals(CityVocabulary.ROAD));
+            changes.put(
+                    corridor.withLocation(RoadRouter.outline(
+                            Stream.concat(earlier, roads.stream()).distinct().toList())),
+                    List.of());
+            findMembers(city, roads).forEach(member -> link(changes, member, corridor.id()));
+        });
+        return NgsiExchange.NO_CONTENT;
+    }
+
+    /** Returns the roads and their devices. The first detector becomes an entry, whose readings raise alerts. */
+    private static List<CityEntity> findMembers(CityState city, List<CityEntity> roads) {
+        Function<String, List<CityEntity>> along = type -> roads.stream()
+                .flatMap(road -> city.ofType(type).stream()
+                        .filter(device -> !device.isPersonal()
+                                && device.links(CityVocabulary.OBSERVES).contains(road.id())))
+                .toList();
+        List<CityEntity> members = new ArrayList<>(along.apply(CityVocabulary.DETECTOR));
+        if (!members.isEmpty()) {
+            members.set(0, members.getFirst().withProperty(CityVocabulary.ENTRY, true));
+        }
+        members.addAll(along.apply(CityVocabulary.SIGN));
+        members.addAll(roads);
+        roads.stream()
+                .flatMap(road -> road.links(CityVocabulary.ENDS_AT).stream())
+                .distinct()
+                .flatMap(id -> city.entity(id).stream())
+                .map(signal -> signal.withProperty(
+                        CityVocabulary.EXTRA_GREEN,
+                        signal.value(CityVocabulary.EXTRA_GREEN).orElse(DEFAULT_EXTRA_GREEN_SECONDS)))
+                .forEach(members::add);
+        return members;
+    }
+
+    private static void link(EntityChangeSet changes, CityEntity member, String corridor) {
+        if (!List.of(corridor)
+                .containsAll(member.links(CityVocabulary.ON_CORRIDOR))) { // two cases would compete for it
+            throw NgsiException.Kind.EXISTS.exception(
+                    member.name("en") + " belongs to another corridor. Nothing was changed.");
+        }
+        changes.put(member.withRelationship(CityVocabulary.ON_CORRIDOR, List.of(corridor)), List.of());
+    }
+
+    NgsiService.Response delete(NgsiExchange exchange) {
+        exchange.allowParameters();
+        String id = exchange.segment(1);
+        writer.write(exchange, changes -> {
+            CityState city = exchange.readModel().now();
+            changes.find(id)
+                    .filter(entity -> entity.type().equals(CityVocabulary.CORRIDOR))
+                    .orElseThrow(() -> NgsiException.notFound("corridor " + id));
+            if (members(city, id)
+                    .anyMatch(member -> hasActiveMeasure(city, member))) { // no case could undo it afterwards
+                throw NgsiException.Kind.EXISTS.exception(
+                        "A plan is in force on this corridor. End it first. Nothing was changed.");
+            }
+            changes.allowTopologyChanges();
+            members(city, id)
+                    .forEach(member -> changes.put(
+                            member.without(CityVocabulary.ON_CORRIDOR).without(CityVocabulary.ENTRY), List.of()));
+            changes.remove(id);
+        });
+        return NgsiExchange.NO_CONTENT;
+    }
+
+    private static boolean hasActiveMeasure(CityState city, CityEntity device) {
+        Stream<Object> values = Stream.concat(
+                city.reported(device.id()).values().stream().map(SensorReading::value),
+                city.desired(device.id()).values().stream()
+                        .filter(command -> !command.stage().isFinal())
+                        .map(DeviceCommand::value));
+        return TrafficControl.of(device)
+                .filter(control -> values.anyMatch(control.activeValue()::equals))
+                .isPresent();
+    }
+
+    private static Stream<CityEntity> members(CityState city, String corridor) {
+        return city.entities().stream()
+                .filter(entity -> entity.links(CityVocabulary.ON_CORRIDOR).contains(corridor));
+    }
+}

@@ -1,0 +1,304 @@
+package org.chancery.features.city.twin.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.chancery.engine.Actor;
+import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CityState;
+import org.chancery.features.city.twin.ImportBatchResult.Change;
+import org.chancery.features.city.twin.ngsi.NgsiBrokerFixture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.GeometryFactory;
+import org.locationtech.jts.geom.Polygon;
+
+/** Imports files into a real journal, through the NGSI-LD broker. */
+class CityImporterTest {
+
+    private static final Actor ADMIN = new Actor("gao", "it", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
+    private static final CityImporter.ProgressListener QUIET = (done, total) -> {};
+    private static final String TRIANGLE = "[[[13,52],[13.1,52],[13,52.1],[13,52]]]";
+    private static final String NETWORK = """
+    <net>
+      <location netOffset="-686000,-3120000" projParameter="+proj=utm +zone=49 +datum=WGS84"/>
+      <edge id=":j" function="internal"><lane id=":j_0" speed="9" length="1" shape="0,0 1,1"/></edge>
+      <edge id="a#1"><lane id="a#1_0" speed="13.89" length="99" shape="400,800 485.793,819.215"/></edge>
+      <edge id="b"><lane id="b_0" allow="bus" speed="50" length="99" shape="486,820,3 600,900,3"/></edge>
+      <edge id="path"><lane id="path_0" allow="pedestrian" speed="2" length="9" shape="0,0 9,9"/></edge>
+      <connection from="a#1" to="b" fromLane="0" toLane="0" tl="j" linkIndex="0"/>
+    </net>""";
+
+    private NgsiBrokerFixture city;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        city = new NgsiBrokerFixture(directory);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        city.close();
+    }
+
+    @Test
+    void openStreetMapGivesBuildingsAndRoadsBetweenJunctions() throws IOException {
+        CityImporter importer = preview("block.osm", resource("block.osm"));
+        assertThat(state().entities()).as("after the preview").isEmpty();
+        assertThat(problems(importer)).containsExactly("way/27 incomplete: node/99");
+
+        assertThat(importer.apply(QUIET).changes()).isEqualTo(9);
+
+        assertThat(entity("Building:osm-w23").value("streetAddress")).contains("磨坊巷4号");
+        assertThat(entity("Building:osm-w23").value("height")).contains(12.0);
+        assertThat(((Polygon) entity("Building:osm-r30").location().orElseThrow()).getNumInteriorRing())
+                .isOne();
+        CityEntity road = entity("Road:osm-w20-1");
+        assertThat(road.name("en")).isEqualTo("Mill Lane");
+        assertThat(road.value("speedLimit").orElseThrow()).hasToString("48");
+        assertThat(road.links("signal")).containsExactly(entity("Signal:osm-n2").id());
+        assertThat(road.links("nextRoads"))
+                .containsExactly(
+                        entity("Road:osm-w20-2").id(), entity("Road:osm-w21-1").id());
+    }
+
+    @Test
+    void importingAgainUpdatesWhatChangedAndKeepsWhatUsersAdded() throws IOException {
+        preview("block.osm", resource("block.osm")).apply(QUIET);
+        city.twin.describe(List.of(entity("Building:osm-w23").withProperty("use", "public")));
+
+        ImportReport same = preview("block.osm.pbf", resource("block.osm.pbf")).report();
+        String raised = new String(resource("block.osm"), UTF_8).replace("levels\" v=\"4", "levels\" v=\"5");
+        ImportReport changed =
+                preview("block.osm.gz", gzip(raised.getBytes(UTF_8))).apply(QUIET);
+
+        assertThat(same.changes()).isZero();
+        assertThat(same.count("Road", Change.UNCHANGED)).isEqualTo(5);
+        assertThat(changed.changes()).isOne();
+        assertThat(state().entities()).hasSize(9);
+        assertThat(entity("Building:osm-w23").value("height")).contains(15.0);
+        assertThat(entity("Building:osm-w23").value("use")).contains("public");
+        assertThat(city.broker
+                        .authorship(ADMIN, entity("Building:osm-w23").id())
+                        .last()
+                        .orElseThrow()
+                        .by())
+                .isEqualTo("gao");
+    }
+
+    @Test
+    void sumoNetworkIsPlacedByItsProjectionAndDevicesReferToItsEdges() {
+        assertThat(preview("a.net.xml", NETWORK).apply(QUIET).changes()).isEqualTo(3);
+        CityImporter devices = preview("devices.csv", """
+    \ufeffID,type,longitude,latitude,observes,period,owner
+    d1,detector,112.9,28.2,a#1,60,Chen Wei
+    d2,Detector,28.2,112.9,a#1,60,
+    d3,Detector,112.9,28.2,nowhere,60,
+    d1,Detector,112.9,28.2,b,60,
+
+    d4,Detector,112.9,28.2,b,often,
+    d5,Detector,112.9,28.2,b,0,
+    m1,Meter,,,b,60,
+    c1,Company,,,,,
+    d6,Detector,112.""");
+        devices.apply(QUIET);
+
+        assertThat(entity("Signal:j").location().orElseThrow()).hasToString("POINT (112.9 28.2)");
+        assertThat(entity("Detector:d1").links("observes"))
+                .containsExactly(entity("Road:a~231").id());
+        assertThat(entity("Detector:d1").toString()).doesNotContain("Chen");
+        assertThat(problems(devices))
+                .containsExactly(
+                        "3 swapped: 28.20000, 112.90000 (WGS84)",
+                        "4 unknown-link: urn:ngsi-ld:Road:nowhere",
+                        "5 duplicate: 2",
+                        "7 not-a-number: period",
+                        "8 rejected: period is one number from 1 to 86400, in seconds.",
+                        "9 missing: personal",
+                        "10 unknown-type: Company",
+                        "11 columns: 3");
+        assertThat(state().entities()).hasSize(4);
+    }
+
+    @Test
+    void geoJsonRowsAreCheckedOneByOneAndLinkedToTheirDistrict() {
+        preview("districts.geojson", collection("District", "Polygon", "[[[12,51],[15,51],[12,55],[12,51]]]"))
+                .apply(QUIET);
+
+        CityImporter buildings = preview(
+                "buildings.geojson",
+                collection(
+                        "Building",
+                        "Polygon",
+                        TRIANGLE.replace("52]", "52,40]"),
+                        "[[[13,52],[14,53],[14,52],[13,53],[13,52]]]",
+                        "[[[13,52],[14,53],[14,52]]]",
+                        "[[[52,13],[52,14],[53,13],[52,13]]]",
+                        "[[[13,52],[14,52],[0,0],[13,52]]]",
+                        "[]",
+                        "7"));
+        buildings.apply(QUIET);
+
+        assertThat(problems(buildings))
+                .map(problem -> problem.split(":")[0])
+                .containsExactly("2 geometry", "3 geometry", "4 swapped", "5 distant", "6 geometry", "7 geometry");
+        assertThat(entity("Building:1").links("district"))
+                .containsExactly(entity("District:1").id());
+    }
+
+    @Test
+    void declaredSystemAppliesEvenIfItFollowsTheFeatures() {
+        preview("lamps.json", withSystem(collection("Lamp", "Point", "[391998.673,3121095.911]"), "EPSG:4547"))
+                .apply(QUIET);
+
+        assertThat(entity("Lamp:1").location().orElseThrow()).hasToString("POINT (112.9 28.2)");
+    }
+
+    @Test
+    void longOutlineIsSimplifiedAndALargeFileIsSentInBatches() {
+        Geometry circle =
+                new GeometryFactory().createPoint(new Coordinate(13, 52)).buffer(0.1, 1000);
+        String[] outlines = Collections.nCopies(1_500, TRIANGLE).toArray(String[]::new);
+        outlines[0] = Stream.of(circle.getCoordinates())
+                .map(at -> "[" + at.x + "," + at.y + "]")
+                .collect(Collectors.joining(",", "[[", "]]"));
+        List<Integer> progress = new ArrayList<>();
+
+        preview("parcels.geojson", collection("Parcel", "Polygon", outlines))
+                .apply((done, total) -> progress.add(done));
+
+        assertThat(progress).containsExactly(1_000, 1_500);
+        assertThat(entity("Parcel:1").location().orElseThrow().getArea() / circle.getArea())
+                .isCloseTo(1, within(0.001));
+    }
+
+    @Test
+    void unusableFileIsRefusedAsAWhole() throws IOException {
+        String buildings = collection("Building", "Polygon", TRIANGLE, TRIANGLE);
+        Map.of(
+                        "a.osm",
+                        resource("block.osm"),
+                        "a.osm.pbf",
+                        resource("block.osm.pbf"),
+                        "a.osm.gz",
+                        gzip(resource("block.osm")),
+                        "a.net.xml",
+                        NETWORK.getBytes(UTF_8),
+                        "a.geojson",
+                        buildings.getBytes(UTF_8))
+                .forEach((name, whole) -> IntStream.of(2, 20, whole.length / 2)
+                        .forEach(cut -> assertRefused("unreadable", name, Arrays.copyOf(whole, whole.length - cut))));
+        assertRefused("unreadable", "a.pbf", buildings.getBytes(UTF_8));
+        assertRefused(
+                "unreadable",
+                "a.osm",
+                "<!DOCTYPE osm [<!ENTITY x SYSTEM 'file:///etc/passwd'>]><osm>&x;</osm>".getBytes(UTF_8));
+        assertRefused("too-large", "a.geojson.gz", gzip(" ".repeat(2 << 20).getBytes(UTF_8)));
+        assertRefused(
+                "too-many-positions",
+                "a.json",
+                collection("Road", "LineString", "[" + "[1,1],".repeat(20_000) + "[2,2]]")
+                        .getBytes(UTF_8));
+        assertRefused(
+                "unknown-crs", "a.json", withSystem(buildings, "EPSG:2435").getBytes(UTF_8));
+        assertRefused(
+                "no-projection", "a.net.xml", NETWORK.replace("\"+proj", "\"!").getBytes(UTF_8));
+        assertRefused("encoding", "a.csv", "id,name\n1,路灯杆".getBytes("GBK"));
+        assertRefused("unknown-format", "a.shp", new byte[1]);
+        assertRefused("empty", "a.json", new byte[0]);
+
+        assertThat(state().entities()).isEmpty();
+    }
+
+    @Test
+    void onlyAdministratorsImport() {
+        Actor operator = new Actor("song", "city", Set.of(Actor.Role.CITY_OPERATOR), Set.of());
+
+        assertThatThrownBy(() -> preview(
+                        operator,
+                        "a.json",
+                        collection("Building", "Polygon", TRIANGLE).getBytes(UTF_8)))
+                .hasMessageContaining("Only administrators");
+    }
+
+    private void assertRefused(String code, String name, byte[] content) {
+        assertThatThrownBy(() -> preview(name, content), "%s of %d bytes", name, content.length)
+                .isInstanceOf(CityImportException.class)
+                .hasMessageStartingWith(code + ":");
+    }
+
+    private CityImporter preview(String name, String content) {
+        return preview(name, content.getBytes(UTF_8));
+    }
+
+    private CityImporter preview(String name, byte[] content) {
+        return preview(ADMIN, name, content);
+    }
+
+    private CityImporter preview(Actor actor, String name, byte[] content) {
+        CityFile file =
+                new CityFile(name, () -> new ByteArrayInputStream(content), "", "", new CityFile.Limits(1, 20_000));
+        return CityImporter.preview(file, CityImporter.Endpoint.of(city.broker, actor), QUIET);
+    }
+
+    private static List<String> problems(CityImporter importer) {
+        return importer.report().problems().stream()
+                .map(problem -> problem.row() + " " + problem.cause().getMessage())
+                .toList();
+    }
+
+    private static String collection(String type, String shape, String... coordinates) {
+        return IntStream.range(0, coordinates.length)
+                .mapToObj(i -> "{'id':%d,'properties':{'type':'%s'},'geometry':{'type':'%s','coordinates':%s}}"
+                        .formatted(i + 1, type, shape, coordinates[i]))
+                .collect(Collectors.joining(",", "{'type':'FeatureCollection','features':[", "]}"))
+                .replace('\'', '"');
+    }
+
+    private static String withSystem(String collection, String name) {
+        return collection.replaceFirst("}$", ",\"crs\":{\"properties\":{\"name\":\"" + name + "\"}}}");
+    }
+
+    private CityState state() {
+        return city.twin.readModel().now();
+    }
+
+    private CityEntity entity(String typeAndName) {
+        return state().entity("urn:ngsi-ld:" + typeAndName).orElseThrow();
+    }
+
+    private static byte[] resource(String name) throws IOException {
+        try (InputStream in = CityImporterTest.class.getResourceAsStream(name)) {
+            return in.readAllBytes();
+        }
+    }
+
+    private static byte[] gzip(byte[] content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(content);
+        }
+        return bytes.toByteArray();
+    }
+}
