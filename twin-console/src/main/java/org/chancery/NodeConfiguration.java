@@ -183,7 +183,8 @@ class NodeConfiguration {
         EngineConfig signing = recordKey(dataDirectory.path(), named.nodeId(), properties.signatures())
                 .map(named::withRecordKey)
                 .orElse(named);
-        ShardedEngine engine = ShardedEngine.start(signing, ledgerNode.ledger(), ledgerNode.subjectKeys());
+        ShardedEngine engine = new QuorumWaiter(ledgerNode.ledger())
+                .retry(() -> ShardedEngine.start(signing, ledgerNode.ledger(), ledgerNode.subjectKeys()));
         ConformanceService.of(ledgerNode.ledger().witnesses()).startChecking(engine::newConformanceChecker);
         return engine;
     }

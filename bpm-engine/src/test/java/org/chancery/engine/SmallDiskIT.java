@@ -14,8 +14,11 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.DiskSpace;
@@ -89,6 +92,30 @@ class SmallDiskIT {
             Files.delete(filler);
             await(engine, EngineAvailability.OPEN);
             engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant"));
+            assertMatchesLedger(engine);
+        }
+    }
+
+    @Test
+    void nodeResumesAfterWritesFailedOnADiskThatFilledAtOnce() throws Exception {
+        AtomicBoolean noticed = new AtomicBoolean();
+        DiskSpace space = DiskSpace.measuredBy(
+                () -> noticed.get() ? disk.toFile().getUsableSpace() : Long.MAX_VALUE, MIN_FREE_BYTES);
+        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/small", disk)
+                        .withDiskSpace(space));
+                Engine engine = start(ledgerNode)) {
+            List<String> acknowledged = new ArrayList<>(List.of(submit(engine, "first")));
+            run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M");
+            assertThatThrownBy(() -> IntStream.range(0, 500).forEach(i -> acknowledged.add(submit(engine, "key-" + i))))
+                    .isInstanceOf(EngineException.class);
+            noticed.set(true);
+            Thread.sleep(2_000); // an operator takes longer than the node needs to notice
+
+            Files.delete(disk.resolve("filler"));
+
+            await(engine, EngineAvailability.OPEN);
+            acknowledged.add(submit(engine, "last"));
+            acknowledged.forEach(number -> engine.cases().summary(FOUNDER, number));
             assertMatchesLedger(engine);
         }
     }

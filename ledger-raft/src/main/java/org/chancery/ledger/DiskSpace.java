@@ -1,15 +1,18 @@
 package org.chancery.ledger;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Tracks a node's free disk space. Below a minimum nothing new is recorded, so that in-flight work can finish and the
- * operator has room to clean up. Neither Raft nor the store can continue after a write fails on a full disk.
+ * operator has room to clean up. If a write fails all the same, the voter restarts once there is space.
  *
  * <p>Thread-safe.
  */
@@ -22,6 +25,9 @@ public final class DiskSpace {
 
     /** A voter stops accepting entries when free space falls below the minimum divided by this. */
     private static final int EXHAUSTED_DIVISOR = 4;
+
+    private static final Pattern NO_SPACE =
+            Pattern.compile("(?i)no space left|quota exceeded|not enough space|没有空间|空间不足");
 
     private final LongSupplier probe;
     private final long minFree;
@@ -50,6 +56,13 @@ public final class DiskSpace {
     /** Returns an instance that never runs low. */
     public static DiskSpace unlimited() {
         return UNLIMITED;
+    }
+
+    /** Returns whether an error came from a full disk. Java offers only the system's message, which may be translated. */
+    public static boolean isCauseOf(Throwable error) {
+        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof IOException
+                        && NO_SPACE.matcher(String.valueOf(cause.getMessage())).find());
     }
 
     /** Bytes that this process may still write. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.chancery.ChanceryProperties;
 import org.chancery.OfflineNode;
 import org.chancery.ledger.raft.backup.LedgerBackup;
+import org.chancery.ledger.raft.backup.LedgerBackup.RestoreTarget;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +37,9 @@ final class RestoreCommand implements Runnable {
     @Option(names = "--standalone", description = "Restore a cluster node as a single node, if all nodes are lost.")
     private boolean standalone;
 
+    @Option(names = "--cluster", description = "Restore all nodes of a cluster, into `DIR/node-N`, if all are lost.")
+    private boolean cluster;
+
     @Mixin
     private SettingOptions settings;
 
@@ -47,8 +51,13 @@ final class RestoreCommand implements Runnable {
 
     @Override
     public void run() {
+        if (standalone && cluster) {
+            throw terminal.failure("restore.one-target");
+        }
+        RestoreTarget target =
+                cluster ? RestoreTarget.CLUSTER : standalone ? RestoreTarget.STANDALONE : RestoreTarget.SAME_NODE;
         try (OfflineNode offline = settings.load(data)) {
-            LedgerBackup.RestoreOptions options = new LedgerBackup.RestoreOptions(standalone, subjectKeys, checkpoint);
+            LedgerBackup.RestoreOptions options = new LedgerBackup.RestoreOptions(target, subjectKeys, checkpoint);
             printResult(LedgerBackup.restore(backup, identity, offline.ledgerConfig(), options), offline.properties());
         }
     }
@@ -72,6 +81,6 @@ final class RestoreCommand implements Runnable {
                         () -> terminal.print("restore.lost.unknown", signedAt));
         terminal.print(restored.subjectKeys() ? "restore.subject-keys" : "restore.no-subject-keys");
         terminal.print("restore.witnesses");
-        terminal.print("restore.start", properties.data(), LedgerBackup.SETTINGS);
+        terminal.print(cluster ? "restore.start.cluster" : "restore.start", properties.data(), LedgerBackup.SETTINGS);
     }
 }

@@ -304,8 +304,7 @@ public final class LogStore implements TileReader, AutoCloseable {
 
     private static LedgerException unusable(Exception e) {
         return new LedgerException.Unavailable(
-                "The ledger store could not be written (" + e
-                        + "): nothing can be appended until the node is started again",
+                "The ledger store could not be written (" + e + "): nothing can be appended until its voter restarts",
                 e);
     }
 

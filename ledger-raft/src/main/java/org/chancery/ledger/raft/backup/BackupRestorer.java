@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,9 +12,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.FileErrorMessages;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -22,19 +23,20 @@ import org.chancery.ledger.log.KeystoreSecret;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.raft.backup.LedgerBackup.RestoreOptions;
 import org.chancery.ledger.raft.backup.LedgerBackup.RestoreResult;
+import org.chancery.ledger.raft.backup.LedgerBackup.RestoreTarget;
 import org.chancery.ledger.raft.keys.GroupKeyRing;
+import org.chancery.ledger.raft.keys.LogKeyFiles;
 import org.chancery.ledger.raft.membership.ClusterFile;
 import org.chancery.ledger.raft.membership.MemberKey;
 import org.chancery.ledger.raft.membership.RaftMembership;
 import org.chancery.ledger.raft.storage.DataFiles;
-import org.chancery.ledger.raft.storage.RaftGroupStorage;
-import org.chancery.ledger.raft.storage.RaftLogFiles;
 import org.chancery.ledger.raft.storage.SideLedgerDirectory;
 import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.ledger.raft.subjectkeys.SubjectKeyTable;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.MerkleFrontier;
+import org.chancery.ledger.witness.ClusterWitnessSetup;
 import org.chancery.ledger.witness.WitnessExtension;
 
 /**
@@ -43,8 +45,8 @@ import org.chancery.ledger.witness.WitnessExtension;
  *
  * <p><b>Votes.</b> A restored voter has lost what it acknowledged after the backup. A cluster node therefore gets no
  * Raft log and cannot vote until the leader has sent it the group configuration, like a node that lost its directory
- * ({@code VoterLauncher}). The voters of a standalone node are all built from the same entries and start a new Raft log
- * together, in a term later than any in the backup.
+ * ({@code VoterLauncher}). The voters of a standalone node or a whole cluster are all built from the same entries. They
+ * start a new Raft log together, in a term later than any in the backup.
  */
 final class BackupRestorer {
 
@@ -52,28 +54,45 @@ final class BackupRestorer {
     private static final Set<String> WITNESS_POLICY_FILES =
             Set.of("witnesses.policy", WitnessExtension.INSTALLED.policyFile());
 
+    private static final String CLUSTER_FILE = ClusterFile.pathIn(Path.of("")).toString();
     private static final String SAVED_SUFFIX = ".before-restore";
+
+    /**
+     * The restored data is a snapshot at this index of the new Raft log. If that log began at 0, a voter that joins or is
+     * rebuilt later would replay it and miss everything restored.
+     */
+    private static final long SNAPSHOT_INDEX = 1;
 
     private final BackupDirectory backup;
     private final BackupDirectory.Manifest manifest;
     private final SortedMap<String, byte[]> files;
     private final Path identity;
     private final LedgerNodeConfig config;
-    private final boolean standalone;
+    private final boolean newGroup;
 
-    private BackupRestorer(BackupDirectory backup, Path identity, LedgerNodeConfig config, boolean standalone) {
+    /** The nodes to create, if a whole cluster is restored. */
+    private final Optional<ClusterFile> cluster;
+
+    private BackupRestorer(BackupDirectory backup, Path identity, LedgerNodeConfig config, RestoreTarget target) {
         this.backup = backup;
         this.manifest = backup.manifest()
                 .orElseThrow(() -> BackupDirectory.unusable(backup.root() + " holds no completed backup", null));
         this.identity = identity;
         this.files = backup.files(manifest, identity);
         this.config = config;
-        this.standalone = standalone || !manifest.clustered();
+        this.newGroup = target != RestoreTarget.SAME_NODE || !manifest.clustered();
+        if (target == RestoreTarget.CLUSTER && !manifest.clustered()) {
+            throw new LedgerException.Unavailable(
+                    "Nothing was restored: this is the backup of a single node. Leave out --cluster");
+        }
+        this.cluster = Optional.ofNullable(files.get(CLUSTER_FILE))
+                .filter(any -> target == RestoreTarget.CLUSTER)
+                .map(text -> ClusterFile.parse(Path.of(CLUSTER_FILE), new String(text, StandardCharsets.UTF_8)));
     }
 
     static RestoreResult restore(Path directory, Path identity, LedgerNodeConfig config, RestoreOptions options) {
         BackupRestorer restorer =
-                new BackupRestorer(new BackupDirectory(directory), identity, config, options.standalone());
+                new BackupRestorer(new BackupDirectory(directory), identity, config, options.target());
         restorer.requireSigned(restorer.manifest.checkpoint(), "its checkpoint");
         Optional<SubjectKeyTable> subjectKeys = options.subjectKeys().map(restorer::readSubjectKeys);
         Optional<CheckpointNote> newer = options.newerCheckpoint().map(restorer::readNewerCheckpoint);
@@ -90,8 +109,8 @@ final class BackupRestorer {
             return new RestoreResult(
                     restorer.manifest.checkpoint().toCheckpoint(),
                     restorer.manifest.voter(),
-                    !restorer.standalone,
-                    restorer.standalone && subjectKeys.isPresent(),
+                    !restorer.newGroup,
+                    restorer.newGroup && subjectKeys.isPresent(),
                     lost);
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
@@ -178,40 +197,75 @@ final class BackupRestorer {
 
     /** @return the number of entries the log had beyond the backup, if known */
     private OptionalLong build(Path data, Optional<SubjectKeyTable> subjectKeys, Optional<CheckpointNote> newer) {
-        List<VoterDirectory> voters = standalone
-                ? IntStream.rangeClosed(1, config.ports().size())
-                        .mapToObj(number -> new VoterDirectory(data.resolve("voter-" + number)))
-                        .toList()
-                : List.of(new VoterDirectory(data.resolve(manifest.voter())));
+        List<VoterDirectory> voters =
+                voterDirectories(data).map(VoterDirectory::new).toList();
         voters.forEach(VoterDirectory::create);
         CheckpointNote checkpoint = manifest.checkpoint();
-        long term = copyLeaves(
+        copyLeaves(
                 backup.store(),
                 checkpoint,
                 checkpoint.head().size(),
                 voters.stream().map(VoterDirectory::store).toList(),
                 newer);
         copySideLedgers(voters);
-        writeFiles(data);
-        if (standalone) {
+        voters.stream().map(voter -> voter.root().getParent()).distinct().forEach(this::writeFiles);
+        if (newGroup) {
             distributeKeys(data, voters);
-            initRaftTerm(term, new RaftMembership(config.origin(), List.of()).ledgerGroup(), voters);
-            subjectKeys.ifPresent(table ->
-                    voters.forEach(voter -> DataFiles.writeDurably(voter.subjectKeys(), table.encodeForNewGroup())));
+            subjectKeys
+                    .map(table -> table.encodeForNewGroup(1, SNAPSHOT_INDEX))
+                    .ifPresent(keys -> voters.forEach(voter -> DataFiles.writeDurably(voter.subjectKeys(), keys)));
         }
+        cluster.ifPresent(previous -> formCluster(previous, voters));
         return newer.stream()
                 .mapToLong(note -> Math.max(
                         0, note.head().size() - manifest.checkpoint().head().size()))
                 .findFirst();
     }
 
+    private Stream<Path> voterDirectories(Path data) {
+        if (cluster.isPresent()) {
+            List<ClusterFile.NodeEntry> nodes = cluster.get().nodes();
+            return IntStream.range(0, nodes.size())
+                    .mapToObj(i ->
+                            data.resolve("node-" + (i + 1)).resolve(nodes.get(i).id()));
+        }
+        return newGroup
+                ? IntStream.rangeClosed(1, config.ports().size()).mapToObj(number -> data.resolve("voter-" + number))
+                : Stream.of(data.resolve(manifest.voter()));
+    }
+
+    /** Keeps the names, addresses, roles and list version. The certificates are new, so a surviving node cannot rejoin. */
+    private static void formCluster(ClusterFile previous, List<VoterDirectory> voters) {
+        List<ClusterFile.NodeEntry> nodes = new ArrayList<>();
+        SortedMap<Integer, Path> directories = new TreeMap<>();
+        for (ClusterFile.NodeEntry node : previous.nodes()) {
+            VoterDirectory voter = voters.get(nodes.size());
+            nodes.add(new ClusterFile.NodeEntry(
+                    node.id(),
+                    node.host(),
+                    node.port(),
+                    MemberKey.loadOrCreate(voter.memberKey(), node.id()).certificate()));
+            directories.put(
+                    Integer.valueOf(node.id().substring("voter-".length())),
+                    voter.root().getParent());
+            DataFiles.writeDurably(voter.bootstrapMarker(), new byte[0]);
+        }
+        ClusterWitnessSetup.bootstrap(
+                directories,
+                LogKeyFiles.main(directories.firstEntry().getValue()).currentKey(),
+                Clock.systemUTC());
+        directories
+                .values()
+                .forEach(new ClusterFile(
+                        previous.origin(), previous.version(), nodes, previous.removed(), previous.roles())::write);
+    }
+
     /**
      * Copies leaf by leaf, so that each is rehashed.
      *
      * @param size number of the signed leaves to copy
-     * @return the term of the last leaf
      */
-    private long copyLeaves(
+    private void copyLeaves(
             Path saved, CheckpointNote checkpoint, long size, List<Path> targets, Optional<CheckpointNote> newer) {
         TreeHead head = checkpoint.head();
         List<LogStore> stores = new ArrayList<>();
@@ -239,7 +293,11 @@ final class BackupRestorer {
                         throw BackupDirectory.unusable(
                                 "the given checkpoint shows that the log also signed a different history", null);
                     });
-            return size == 0 ? 0 : copy.leaf(size - 1).term();
+            if (newGroup) { // Raft resumes after this term, so that none repeats in the ledger
+                long term = size == 0 ? 1 : copy.leaf(size - 1).term();
+                stores.forEach(store -> store.markApplied(term, SNAPSHOT_INDEX));
+                stores.forEach(LogStore::sync);
+            }
         } finally {
             stores.forEach(LogStore::close);
         }
@@ -262,29 +320,15 @@ final class BackupRestorer {
                     .map(voter -> new SideLedgerDirectory(voter, name))
                     .toList();
             sides.forEach(SideLedgerDirectory::create);
-            long term = copyLeaves(
+            copyLeaves(
                     backup.sideStore(name),
                     checkpoint,
                     manifest.cuts().getOrDefault(name, checkpoint.head().size()),
                     sides.stream().map(SideLedgerDirectory::store).toList(),
                     Optional.empty());
             Optional.ofNullable(files.get(path + SideLedgerDirectory.SHARD_SUFFIX))
-                    .ifPresent(mark -> {
-                        sides.forEach(side -> DataFiles.writeDurably(side.shardMarker(), mark));
-                        if (standalone) {
-                            bootstrapShard(term, name, voters);
-                        }
-                    });
+                    .ifPresent(mark -> sides.forEach(side -> DataFiles.writeDurably(side.shardMarker(), mark)));
         });
-    }
-
-    /** Sets a shard's term, on which its engine relies, and its initial voters, which Raft needs once a term exists. */
-    private void bootstrapShard(long term, String shard, List<VoterDirectory> voters) {
-        initRaftTerm(term, new RaftMembership(config.origin(), List.of()).sideGroup(shard), voters);
-        List<String> initialVoters = voters.stream()
-                .map(voter -> voter.root().getFileName().toString())
-                .toList();
-        voters.forEach(voter -> new SideLedgerDirectory(voter, shard).markBootstrapping(initialVoters));
     }
 
     private static CheckpointNote parse(byte[] note, String name) {
@@ -301,13 +345,13 @@ final class BackupRestorer {
                 return;
             }
             boolean voterFile = path.startsWith(manifest.voter() + "/");
-            if (standalone
-                    && (voterFile
-                            || path.equals(
-                                    ClusterFile.pathIn(data).getFileName().toString()))) {
+            boolean keyOfAnotherNode = cluster.isPresent()
+                    && path.matches("node\\..+\\.p12.*")
+                    && Files.notExists(data.resolve(manifest.voter()));
+            if (newGroup && (voterFile || keyOfAnotherNode || path.equals(CLUSTER_FILE))) {
                 return;
             }
-            Path file = data.resolve(standalone && WITNESS_POLICY_FILES.contains(path) ? path + SAVED_SUFFIX : path);
+            Path file = data.resolve(newGroup && WITNESS_POLICY_FILES.contains(path) ? path + SAVED_SUFFIX : path);
             DataFiles.createOwnerOnly(file.getParent());
             DataFiles.writeDurably(file, bytes);
         });
@@ -340,13 +384,5 @@ final class BackupRestorer {
             });
         }
         DataFiles.deleteRecursively(old.root());
-    }
-
-    /** Stores the last term, so that the next leader uses a later one and no term repeats in the log. */
-    private static void initRaftTerm(long term, RaftGroupId group, List<VoterDirectory> voters) {
-        for (VoterDirectory voter : voters) {
-            Path current = new RaftGroupStorage(voter, group).logDirectory();
-            RaftLogFiles.writeTerm(current, term);
-        }
     }
 }

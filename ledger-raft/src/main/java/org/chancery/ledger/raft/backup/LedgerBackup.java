@@ -36,14 +36,23 @@ public final class LedgerBackup {
     public record BackupResult(
             Checkpoint checkpoint, long newEntries, String voter, long skippedEntries, boolean keysUnconfirmed) {}
 
+    /** What to make of a cluster node's backup. */
+    public enum RestoreTarget {
+        /** The same node, whose peers are still running. */
+        SAME_NODE,
+        /** A standalone node, because no other node is left. */
+        STANDALONE,
+        /** All nodes with new member keys, in subdirectories {@code node-N}, because none is left. */
+        CLUSTER
+    }
+
     /**
      * Options for a restore.
      *
-     * @param standalone whether to turn a cluster node into a standalone node, because no other node is left
      * @param subjectKeys the subject key file written with this backup or a later one
      * @param newerCheckpoint a separately saved checkpoint of the log, possibly newer than the backup
      */
-    public record RestoreOptions(boolean standalone, Optional<Path> subjectKeys, Optional<Path> newerCheckpoint) {}
+    public record RestoreOptions(RestoreTarget target, Optional<Path> subjectKeys, Optional<Path> newerCheckpoint) {}
 
     /**
      * The result of a restore.

@@ -45,6 +45,9 @@ public final class LedgerStateMachine extends DurableStateMachine {
     private final LeafTransfer.Source peers;
     private final Consumer<LedgerException> failureListener;
 
+    /** Whether a change failed while the voter was closing. Accessed only by the apply thread. */
+    private boolean abandoned;
+
     /**
      * @param observer notified of entries and configurations that may affect the cluster
      * @param rpcHandler handles peer requests outside the log
@@ -67,6 +70,7 @@ public final class LedgerStateMachine extends DurableStateMachine {
         this.leafListener = leafListener;
         this.peers = peers;
         this.failureListener = failureListener;
+        onLogFailure(failureListener);
         // Recovered data may not be durable yet, and Raft is about to rely on it.
         store.sync();
         startAfter(appliedPosition());
@@ -75,11 +79,11 @@ public final class LedgerStateMachine extends DurableStateMachine {
     @Override
     public long takeSnapshot() {
         AtomicReference<TermIndex> position = new AtomicReference<>();
-        applyLocked(() -> {
+        boolean synced = tryApply(() -> {
             position.set(appliedPosition());
             store.sync();
         });
-        return markDurable(position.get());
+        return synced ? markDurable(position.get()) : RaftLog.INVALID_LOG_INDEX;
     }
 
     /**
@@ -122,9 +126,31 @@ public final class LedgerStateMachine extends DurableStateMachine {
         LogEntryProto raftEntry = transaction.getLogEntry();
         List<EntryProposal> proposals =
                 ProposalBatch.decode(raftEntry.getStateMachineLogEntry().getLogData());
-        applyLocked(() -> apply(proposals, raftEntry.getTerm(), raftEntry.getIndex()));
+        if (!tryApply(() -> apply(proposals, raftEntry.getTerm(), raftEntry.getIndex()))) {
+            return CompletableFuture.failedFuture(new IOException("the voter has failed and is closing"));
+        }
         updateLastAppliedTermIndex(raftEntry.getTerm(), raftEntry.getIndex());
         return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    /**
+     * Applies a change on the apply thread. If that thread throws while the voter is already closing, Ratis 3.3.0 spins
+     * for ever and never closes. Such a change and all later ones are skipped instead; the next start replays them.
+     *
+     * @return whether it was applied
+     */
+    private boolean tryApply(Runnable change) {
+        try {
+            if (!abandoned) {
+                applyLocked(change);
+            }
+        } catch (RuntimeException e) {
+            if (!isClosing()) {
+                throw e;
+            }
+            abandoned = true;
+        }
+        return !abandoned;
     }
 
     /** Applies a change under the dispatcher's lock. A failure is reported and stops this voter only. */
@@ -175,14 +201,15 @@ public final class LedgerStateMachine extends DurableStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        applyLocked(() -> store.markApplied(term, index));
-        super.notifyTermIndexUpdated(term, index);
+        if (tryApply(() -> store.markApplied(term, index))) {
+            super.notifyTermIndexUpdated(term, index);
+        }
     }
 
     /** Ignores out-of-order configurations: a voter copying leaves receives a later one before the earlier ones. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
-        applyLocked(() -> {
+        tryApply(() -> {
             if (store.lastApplied().index() == index - 1) {
                 observer.onConfiguration(configuration);
             }

@@ -1,22 +1,32 @@
 package org.chancery.ledger.raft.group;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.raft.storage.RaftLogFiles;
 import org.chancery.ledger.raft.voter.VoterSlot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Protects a cluster voter from a full disk. Below the minimum, the voter transfers leadership and continues as a
+ * Protects a voter from a full disk. Below the minimum, a cluster's voter transfers leadership and continues as a
  * follower. When space is nearly exhausted, it is stopped cleanly before a log write can fail, and restarted once there
  * is space. It still has everything it acknowledged, so it can vote at once and catch up. The others continue if they
  * are a majority; a leader that could not transfer leadership keeps running, since it records nothing.
+ *
+ * <p>If the disk fills too fast for that and a write fails, any voter is stopped. It later recovers as after a crash.
  */
 final class DiskSpaceMonitor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final long POLL_INTERVAL_MILLIS = 500;
+
+    /** Spaces out attempts, since the disk can be full although its free space seems sufficient. */
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(3);
 
     private final DiskSpace disk;
     private final VoterSlot slot;
@@ -24,6 +34,8 @@ final class DiskSpaceMonitor implements AutoCloseable {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("disk-monitor").unstarted(this::run);
     private boolean suspended;
+    private long restartAt;
+    private List<RaftStorage> stoppedStorage = List.of();
     private volatile boolean closed;
 
     /** @param group stops and starts the voter */
@@ -58,18 +70,33 @@ final class DiskSpaceMonitor implements AutoCloseable {
             return;
         }
         boolean hasSpace = !disk.isLow();
-        slot.rpc().setDiskAvailable(hasSpace);
-        if (suspended && hasSpace) {
+        slot.rpc().setDiskAvailable(hasSpace || group.isStandalone());
+        if (suspended && hasSpace && System.nanoTime() - restartAt >= 0) {
+            restartAt = System.nanoTime() + RESTART_DELAY.toNanos();
+            stoppedStorage.forEach(RaftLogFiles::restoreVoteRecord);
+            stoppedStorage = List.of(); // outdated once the voter has run again
             group.start(slot.id());
             suspended = false;
             LOG.info("{} has resumed: its disk has space again", slot.id());
-        } else if (!suspended && disk.isExhausted() && !isLeader()) {
+        } else if (!suspended && (hasFailedWrite() || !group.isStandalone() && disk.isExhausted() && !isLeader())) {
+            stoppedStorage = slot.running().stream()
+                    .flatMap(running -> running.voter().groups().values().stream())
+                    .map(RaftServer.Division::getRaftStorage)
+                    .toList();
             suspended = true;
+            restartAt = System.nanoTime() + RESTART_DELAY.toNanos();
             LOG.error("{} is suspended until its disk has space: {}. Nothing is lost", slot.id(), disk.describe());
             slot.markFailed(new LedgerException.Unavailable(
                     slot.id() + " is suspended until its disk has space: " + disk.describe()));
             group.stop(slot.id());
         }
+    }
+
+    private boolean hasFailedWrite() {
+        return slot.running()
+                .filter(voter -> slot.failure().filter(DiskSpace::isCauseOf).isPresent()
+                        || disk.isExhausted() && !voter.isAlive())
+                .isPresent();
     }
 
     private boolean isLeader() {

@@ -80,7 +80,7 @@ public final class LocalVoterGroup implements AutoCloseable {
     private final GroupKeyManager keys;
     private final Optional<LogKeyCoordinator> keyCoordinator;
     private final WitnessRegistry witnesses;
-    private final Optional<DiskSpaceMonitor> diskMonitor;
+    private final List<DiskSpaceMonitor> diskMonitors;
     private volatile Supplier<RaftMembership> membership;
 
     private LocalVoterGroup(LedgerNodeConfig config, RaftSettings settings, Clock clock, boolean changesKeys) {
@@ -109,9 +109,9 @@ public final class LocalVoterGroup implements AutoCloseable {
                         config.data(), topology.nodeNumber(), keys.verifierKey(), clock, rpc, this::store);
         keyCoordinator.ifPresent(coordinator -> coordinator.keyManager().onChange(witnesses::setLogKeys));
         this.subjectKeys = new ReplicatedSubjectKeyStore(first(), config.appendTimeout(), this::isRunning);
-        this.diskMonitor = topology.isStandalone()
-                ? Optional.empty()
-                : Optional.of(new DiskSpaceMonitor(config.disk(), first(), this));
+        this.diskMonitors = slots.values().stream()
+                .map(slot -> new DiskSpaceMonitor(config.disk(), slot, this))
+                .toList();
     }
 
     /** Makes a cluster node apply membership changes from the log and serve join requests. */
@@ -158,7 +158,7 @@ public final class LocalVoterGroup implements AutoCloseable {
             group.startAll();
             group.awaitReady();
             group.keyCoordinator.filter(coordinator -> !changesKeys).ifPresent(LogKeyCoordinator::start);
-            group.diskMonitor.ifPresent(DiskSpaceMonitor::start);
+            group.diskMonitors.forEach(DiskSpaceMonitor::start);
             return group;
         } catch (RuntimeException e) {
             try {
@@ -419,7 +419,7 @@ public final class LocalVoterGroup implements AutoCloseable {
      */
     @Override
     public void close() {
-        diskMonitor.ifPresent(DiskSpaceMonitor::close); // first, or it could restart a voter
+        diskMonitors.forEach(DiskSpaceMonitor::close); // first, or it could restart a voter
         keyCoordinator.ifPresent(LogKeyCoordinator::close);
         closeAll();
     }

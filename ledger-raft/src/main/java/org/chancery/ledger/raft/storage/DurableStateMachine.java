@@ -2,6 +2,7 @@ package org.chancery.ledger.raft.storage;
 
 import java.io.IOException;
 import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -10,6 +11,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
+import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerException;
 
 /**
@@ -19,6 +21,20 @@ import org.chancery.ledger.LedgerException;
 public abstract class DurableStateMachine extends BaseStateMachine {
 
     private volatile TermIndex durable;
+    private volatile Consumer<LedgerException> logFailureListener = failure -> {};
+
+    /** Registers the listener for a Raft log on a full disk. Raft keeps running, but can append nothing more. */
+    protected final void onLogFailure(Consumer<LedgerException> listener) {
+        logFailureListener = listener;
+    }
+
+    @Override
+    public final void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+        if (DiskSpace.isCauseOf(cause)) { // not the writes that closing interrupts
+            logFailureListener.accept(
+                    new LedgerException.Unavailable("The Raft log cannot be written: the disk is full", cause));
+        }
+    }
 
     /** Makes Raft resume after this entry, which the persisted state includes. */
     protected final void startAfter(TermIndex onDisk) {
@@ -57,6 +73,18 @@ public abstract class DurableStateMachine extends BaseStateMachine {
                                         new LedgerException.Unavailable("Voter did not close cleanly: " + e, e));
                             }
                         }));
+    }
+
+    /** Returns whether the voter, or its part of this group, has begun to close. */
+    protected final boolean isClosing() {
+        RaftServer server = getServer().getNow(null);
+        try {
+            return server != null
+                    && (server.getLifeCycleState().isClosingOrClosed()
+                            || !server.getDivision(getGroupId()).getInfo().isAlive());
+        } catch (IOException leftTheGroup) {
+            return true;
+        }
     }
 
     protected final TermIndex durable() {

@@ -19,6 +19,8 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.chancery.ledger.Ledger;
@@ -130,6 +132,24 @@ public final class RaftLogFiles {
     public static void writeTerm(Path current, long term) {
         DataFiles.createOwnerOnly(current.getParent(), current);
         DataFiles.writeDurably(voteFile(current), "term=" + term + "\nvotedFor=\n");
+    }
+
+    /**
+     * Rewrites the term and vote of a stopped voter if their file is empty. When Ratis 3.3.0 fails to write that file, it
+     * still replaces it, and keeps the last stored values only in memory.
+     *
+     * @param storage of the voter's latest run
+     */
+    public static void restoreVoteRecord(RaftStorage storage) {
+        Path file = voteFile(storage.getStorageDir().getCurrentDir().toPath());
+        try {
+            if (Files.exists(file) && Files.size(file) == 0) {
+                RaftStorageMetadata stored = storage.getMetadataFile().getMetadata();
+                DataFiles.writeDurably(file, "term=" + stored.getTerm() + "\nvotedFor=" + stored.getVotedFor() + "\n");
+            }
+        } catch (IOException e) {
+            throw new LedgerException.Unavailable(file + " cannot be restored: " + e, e);
+        }
     }
 
     /** Reads the voters of the last stored configuration before Raft starts; empty if there is none. */

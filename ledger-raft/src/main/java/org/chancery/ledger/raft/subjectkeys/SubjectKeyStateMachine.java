@@ -71,6 +71,7 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
 
     /** Closes the voter if its file is damaged while it runs, because it could no longer serve or erase keys. */
     public void closeOnDamage(Consumer<LedgerException> failureListener) {
+        onLogFailure(failureListener);
         table.onDamage(damage -> getServer().thenAccept(server -> {
             if (!server.getLifeCycleState().isClosingOrClosed()) { // otherwise its successor may own the file
                 LOG.error("{} stops: {}", server.getId(), damage.getMessage());

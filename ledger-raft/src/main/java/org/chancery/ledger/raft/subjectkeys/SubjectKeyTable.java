@@ -120,9 +120,9 @@ public final class SubjectKeyTable {
         return encode(applied);
     }
 
-    /** Encodes the keys for a group that has committed nothing yet. */
-    public synchronized byte[] encodeForNewGroup() {
-        return encode(new SubjectKeyTable().applied);
+    /** Encodes the keys as the snapshot at this position of a new Raft log. */
+    public synchronized byte[] encodeForNewGroup(long term, long index) {
+        return encode(TermIndex.valueOf(term, index));
     }
 
     private byte[] encode(TermIndex position) {

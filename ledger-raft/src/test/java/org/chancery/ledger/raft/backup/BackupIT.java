@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
@@ -26,12 +27,15 @@ import org.chancery.ledger.SideLedgerService;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.log.KeystoreSecret;
+import org.chancery.ledger.raft.backup.LedgerBackup.RestoreTarget;
 import org.chancery.ledger.raft.cluster.MembershipEntryFixture;
 import org.chancery.ledger.raft.group.LedgerClusterFixture;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
+import org.chancery.ledger.raft.group.ShardLedgerFixture;
 import org.chancery.ledger.raft.group.VoterGroupFixture;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.ledger.raft.storage.VoterDirectory;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupIT {
 
     private static final LedgerBackup.RestoreOptions DEFAULT_OPTIONS =
-            new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty());
+            new LedgerBackup.RestoreOptions(RestoreTarget.SAME_NODE, Optional.empty(), Optional.empty());
 
     @TempDir
     Path temp;
@@ -111,7 +115,8 @@ class BackupIT {
                 temp.resolve("backup"),
                 BackupKeyFixture.in(temp).identity(),
                 config("restored"),
-                new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeysFile), Optional.of(latestCheckpoint)));
+                new LedgerBackup.RestoreOptions(
+                        RestoreTarget.SAME_NODE, Optional.of(subjectKeysFile), Optional.of(latestCheckpoint)));
         assertThat(restored.lostEntries()).hasValue(5);
         assertThat(restored.subjectKeys()).isTrue();
         assertThat(Files.readString(temp.resolve("restored/node.properties"))).isEqualTo("[ ]");
@@ -130,6 +135,11 @@ class BackupIT {
             group.stop("voter-2"); // each remaining voter has the full log
             assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index())
                     .isEqualTo(before.size() + 1);
+
+            // The new Raft log lacks the restored data, so it cannot rebuild a voter.
+            DataFiles.deleteRecursively(temp.resolve("restored/voter-2"));
+            group.start("voter-2");
+            VoterGroupFixture.awaitEqualHeads(group);
         }
     }
 
@@ -262,7 +272,8 @@ class BackupIT {
         assertRestoreRejected(config("data"), DEFAULT_OPTIONS, "is not empty");
         assertRestoreRejected(
                 config("restored"),
-                new LedgerBackup.RestoreOptions(false, Optional.of(temp.resolve("older")), Optional.empty()),
+                new LedgerBackup.RestoreOptions(
+                        RestoreTarget.SAME_NODE, Optional.of(temp.resolve("older")), Optional.empty()),
                 "bring back erased data");
         Path manifest = temp.resolve("backup/manifest");
         String intact = Files.readString(manifest);
@@ -282,7 +293,7 @@ class BackupIT {
         }
         assertRestoreRejected(
                 config("restored"),
-                new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeys), Optional.empty()),
+                new LedgerBackup.RestoreOptions(RestoreTarget.SAME_NODE, Optional.of(subjectKeys), Optional.empty()),
                 "another log");
         Files.move(temp.resolve("backup/store"), temp.resolve("store"));
         Files.move(temp.resolve("of-other/store"), temp.resolve("backup/store"));
@@ -315,7 +326,7 @@ class BackupIT {
                 earlier,
                 BackupKeyFixture.in(temp).identity(),
                 config("restored"),
-                new LedgerBackup.RestoreOptions(false, subjectKeys, Optional.empty()));
+                new LedgerBackup.RestoreOptions(RestoreTarget.SAME_NODE, subjectKeys, Optional.empty()));
 
         assertThat(restored.subjectKeys()).isTrue();
     }
@@ -369,12 +380,73 @@ class BackupIT {
                 temp.resolve("backup"),
                 BackupKeyFixture.in(temp).identity(),
                 config("alone"),
-                new LedgerBackup.RestoreOptions(true, Optional.empty(), Optional.empty()));
+                new LedgerBackup.RestoreOptions(RestoreTarget.STANDALONE, Optional.empty(), Optional.empty()));
         try (LocalVoterGroup alone = LocalVoterGroup.start(config("alone"))) {
             assertThat(alone.ledger().head().size()).isGreaterThanOrEqualTo(10);
             SubjectKeyStore subjectKeys = alone.subjectKeys();
             assertThat(subjectKeys.find("p-1")).isEmpty();
             VoterGroupFixture.appendWithRetry(alone.ledger());
+        }
+    }
+
+    @Test
+    void wholeClusterIsRestoredAndThenSurvivesTheLossOfANode() throws IOException {
+        ShardLedgerFixture east = new ShardLedgerFixture("east");
+        Optional<Path> subjectKeys = Optional.of(temp.resolve("elsewhere/keys.age"));
+        List<String> all = List.of("voter-1", "voter-2", "voter-3");
+        try (LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/log", temp)) {
+            Supplier<AppendResult> appendToShard = () -> VoterGroupFixture.retry(() -> nodes.running().values().stream()
+                    .map(node -> east.awaitLedger(node.ledger()))
+                    .filter(shard -> shard.writableTerm().isPresent())
+                    .findFirst()
+                    .map(VoterGroupFixture::appendWithRetry)
+                    .orElseThrow(() -> new LedgerException.NoQuorum("no leader yet")));
+            nodes.start(all.toArray(String[]::new));
+            nodes.append(VoterGroupFixture.retry(() -> east.creationEntry(nodes.ledger("voter-1"))));
+            long shardTerm = appendToShard.get().term();
+            byte[] key = VoterGroupFixture.createKeyWithRetry(
+                    nodes.get(nodes.leader()).subjectKeys(), "p-1");
+            nodes.append(9);
+            nodes.awaitEqualHeads();
+            TreeHead before = nodes.ledger("voter-3").head();
+            VoterGroupFixture.await(
+                    "a complete backup",
+                    () -> createBackup("voter-3", subjectKeys)
+                            .checkpoint()
+                            .head()
+                            .equals(before));
+            all.forEach(nodes::stop);
+            all.forEach(node -> DataFiles.deleteRecursively(nodes.directory(node)));
+
+            LedgerBackup.restore(
+                    temp.resolve("backup"),
+                    BackupKeyFixture.in(temp).identity(),
+                    config("new"),
+                    new LedgerBackup.RestoreOptions(RestoreTarget.CLUSTER, subjectKeys, Optional.empty()));
+            for (String node : all) {
+                Files.move(temp.resolve("new").resolve(node.replace("voter", "node")), nodes.directory(node));
+            }
+            nodes.start(all.toArray(String[]::new));
+
+            assertThat(nodes.ledger("voter-1").head()).isEqualTo(before);
+            nodes.append(1);
+            assertThat(appendToShard.get().term()).isGreaterThan(shardTerm);
+            assertThat(VoterGroupFixture.retry(
+                                    () -> nodes.ledger(nodes.leader()).receipt(10))
+                            .text())
+                    .contains("witness");
+
+            nodes.stop("voter-2");
+            VoterDirectory lost = new VoterDirectory(nodes.directory("voter-2").resolve("voter-2"));
+            List.of(lost.store(), lost.raft(), lost.sideLedgers(), lost.subjectsDirectory())
+                    .forEach(DataFiles::deleteRecursively);
+            nodes.append(1);
+            nodes.start("voter-2");
+            nodes.awaitEqualHeads();
+            VoterGroupFixture.await(
+                    "its shard",
+                    () -> east.awaitLedger(nodes.ledger("voter-2")).head().size() == 2);
+            assertThat(nodes.findSubjectKey("voter-2", "p-1")).contains(key);
         }
     }
 }

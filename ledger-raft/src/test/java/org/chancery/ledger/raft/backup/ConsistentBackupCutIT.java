@@ -15,6 +15,7 @@ import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.log.LogStore;
+import org.chancery.ledger.raft.backup.LedgerBackup.RestoreTarget;
 import org.chancery.ledger.raft.cluster.MembershipEntryFixture;
 import org.chancery.ledger.raft.group.LocalVoterGroup;
 import org.chancery.ledger.raft.group.ShardLedgerFixture;
@@ -127,7 +128,7 @@ class ConsistentBackupCutIT {
                 temp.resolve(backup),
                 BackupKeyFixture.in(temp).identity(),
                 config(into),
-                new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
+                new LedgerBackup.RestoreOptions(RestoreTarget.SAME_NODE, Optional.empty(), Optional.empty()));
         VoterDirectory voter = new VoterDirectory(temp.resolve(into).resolve("voter-1"));
         List<Long> sizes = new ArrayList<>();
         for (Path directory : List.of(

@@ -23,6 +23,7 @@ import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.raft.backup.BackupKeyFixture;
 import org.chancery.ledger.raft.backup.LedgerBackup;
+import org.chancery.ledger.raft.backup.LedgerBackup.RestoreTarget;
 import org.chancery.ledger.raft.cluster.MembershipEntryFixture;
 import org.chancery.ledger.raft.cluster.PendingJoin;
 import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
@@ -80,7 +81,7 @@ class ShardLedgersIT {
                 temp.resolve("backup"),
                 BackupKeyFixture.in(temp).identity(),
                 singleMachineConfig("restored"),
-                new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
+                new LedgerBackup.RestoreOptions(RestoreTarget.SAME_NODE, Optional.empty(), Optional.empty()));
         try (LocalVoterGroup group = LocalVoterGroup.start(singleMachineConfig("restored"))) {
             assertThat(group.ledger().sideLedgers().all().get("east").shard()).isTrue();
             Ledger east = EAST.awaitLedger(group.ledger());

@@ -1,0 +1,58 @@
+package org.chancery.ledger.raft.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster node's disk fills so fast that its writes fail before it notices. Mounting requires root. */
+@Requires(Tool.MOUNT)
+@Tag(Suite.FAULTS)
+class FailedWriteIT {
+
+    private static final String SMALL = "voter-1";
+
+    @ParameterizedTest
+    @ValueSource(strings = {SMALL, "voter-2"})
+    void othersContinueAndTheVoterReturnsOnceThereIsSpace(String leader, @TempDir Path temp) throws Exception {
+        Path disk = Files.createDirectory(temp.resolve(SMALL));
+        assertThat(run("mount", "-t", "tmpfs", "-o", "size=32m,mode=700", "tmpfs", disk.toString()))
+                .isZero();
+        try (LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/failed-write", temp)) {
+            nodes.start(SMALL, "voter-2", "voter-3"); // without a minimum, so nothing warns them
+            nodes.ledger(leader).messaging().orElseThrow().setLeaderEligible(true);
+            VoterGroupFixture.await(leader + " leads", () -> nodes.leader().equals(leader));
+            nodes.append(5);
+
+            run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M");
+            for (int i = 0; i < 5; i++) { // larger than the space that Raft has preallocated
+                nodes.append(new LedgerEntry(UUID.randomUUID(), new byte[] {'{', '}'}, new byte[100_000]));
+            }
+            Files.delete(disk.resolve("filler"));
+
+            VoterGroupFixture.await(
+                    "it has caught up",
+                    () -> nodes.ledger(SMALL).status().head().size() == 10);
+            nodes.stop("voter-3");
+            nodes.append(1);
+            nodes.awaitEqualHeads();
+            assertThat(nodes.get(SMALL).verifyStores()).isEmpty();
+        } finally {
+            run("umount", "-l", disk.toString());
+        }
+    }
+
+    private static int run(String... command) throws IOException, InterruptedException {
+        return new ProcessBuilder(command).start().waitFor();
+    }
+}
