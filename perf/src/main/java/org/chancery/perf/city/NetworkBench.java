@@ -15,19 +15,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.json.JsonCodec;
+import org.chancery.features.city.importer.CityFile;
+import org.chancery.features.city.importer.CityImporter;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.SimulationSetup;
-import org.chancery.features.city.twin.importer.CityFile;
-import org.chancery.features.city.twin.importer.CityImporter;
 import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
 import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
@@ -141,9 +140,12 @@ public final class NetworkBench {
     }
 
     private void checkCase(ClosedLoopRun node, String number) {
-        Map<String, String> facts = node.engine().cases().view(ClosedLoopRun.AUDITOR, number).fields().stream()
-                .collect(Collectors.toMap(
-                        CaseService.Field::name, field -> field.value().orElse("")));
+        Map<String, String> facts = new HashMap<>();
+        for (CaseService.Step step : node.engine().cases().auditTrail(ClosedLoopRun.AUDITOR, number)) {
+            JsonCodec.parse(new String(node.engine().ledger().leaf(step.leaf()).publicPart(), UTF_8))
+                    .findValues("facts")
+                    .forEach(values -> values.forEachEntry((name, value) -> facts.put(name, value.asText())));
+        }
         long commands = node.readModel().commands(number).stream()
                 .filter(command -> command.stage().isFinal())
                 .count();

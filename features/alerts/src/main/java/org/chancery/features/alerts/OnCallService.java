@@ -44,7 +44,8 @@ public interface OnCallService {
     /**
      * Identifies a notification.
      *
-     * @param step the index of its cause in the alert's {@linkplain AlertService#history history}
+     * @param step the index of its cause in the alert's {@linkplain AlertService#history history}; for a reminder, the
+     *     negated index of the silence that has ended
      * @param recipient a person id, or {@link #WEBHOOK}
      */
     record NoticeKey(String alert, int step, String recipient) {}

@@ -9,7 +9,6 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,23 +63,16 @@ record CityConsoleModule(
 
     @Override
     public List<NavigationItem> navigationItems() {
-        List<NavigationItem> items = new ArrayList<>(List.of(
+        return List.of(
                 new NavigationItem("city.title", "city", Group.WORK, "map", Set.of(CITY_OPERATOR), -1),
                 new NavigationItem(
                         "city.title", "city", Group.SUPERVISION, "map", Set.of(ANALYST, AUDITOR, ADMINISTRATOR), -1),
                 new NavigationItem(
-                        "devices.title",
-                        "devices",
-                        Group.TRUST,
-                        "key",
-                        Set.of(CITY_OPERATOR, AUDITOR, ADMINISTRATOR))));
-        if (settings.enabled()) {
-            items.add(new NavigationItem(
-                    "city.import.title", CityImportView.ROUTE, Group.SUPERVISION, "map", Set.of(ADMINISTRATOR)));
-            items.add(new NavigationItem(
-                    "on-call.title", OnCallView.ROUTE, Group.WORK, "bell", Set.of(CITY_OPERATOR, ADMINISTRATOR)));
-        }
-        return items;
+                        "devices.title", "devices", Group.TRUST, "key", Set.of(CITY_OPERATOR, AUDITOR, ADMINISTRATOR)),
+                new NavigationItem(
+                        "city.import.title", CityImportView.ROUTE, Group.SUPERVISION, "map", Set.of(ADMINISTRATOR)),
+                new NavigationItem(
+                        "on-call.title", OnCallView.ROUTE, Group.WORK, "bell", Set.of(CITY_OPERATOR, ADMINISTRATOR)));
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.InvalidInput;
@@ -123,7 +124,7 @@ final class DefaultOnCallService implements OnCallService {
             List<Notice> due = new ArrayList<>();
             for (AlertHistory alert : alerts) {
                 findCauses(alert, levels, now).forEach((recipient, cause) -> {
-                    NoticeKey key = new NoticeKey(alert.id(), alert.entries().lastIndexOf(cause), recipient);
+                    NoticeKey key = new NoticeKey(alert.id(), stepOf(alert, cause, now), recipient);
                     if (reachable.contains(recipient) && !rota.isDelivered(key)) {
                         due.add(new Notice(key, alert.toAlert(now), cause.toHistoryEntry()));
                     }
@@ -131,6 +132,16 @@ final class DefaultOnCallService implements OnCallService {
             }
             return due;
         });
+    }
+
+    /** A cause that precedes a silence is sent again when that has ended; see {@link NoticeKey#step}. */
+    private static int stepOf(AlertHistory alert, Entry cause, Instant now) {
+        int step = alert.entries().lastIndexOf(cause);
+        return alert.last(AlertEventType.SILENCED)
+                .map(alert.entries()::lastIndexOf)
+                .filter(silence -> silence > step && alert.activeSilence(now).isEmpty())
+                .map(silence -> -silence)
+                .orElse(step);
     }
 
     /** Returns the people whom each escalation adds. */
@@ -152,22 +163,31 @@ final class DefaultOnCallService implements OnCallService {
         Map<String, Entry> causes = new TreeMap<>();
         causes.put(
                 WEBHOOK,
-                alert.last(
+                alert.activeSilence(now)
+                        .filter(silence -> !alert.isCleared())
+                        .or(() -> alert.last(
                                 AlertEventType.RAISED,
                                 AlertEventType.ESCALATED,
                                 AlertEventType.OVERDUE,
                                 AlertEventType.ACKNOWLEDGED,
-                                AlertEventType.SILENCED,
                                 AlertEventType.CLEARED,
-                                AlertEventType.LAPSED)
+                                AlertEventType.LAPSED))
                         .orElseThrow());
         AlertService.Alert current = alert.toAlert(now);
         if (current.state() == AlertService.State.RAISED) {
             Entry cause = alert.last(AlertEventType.RAISED, AlertEventType.ESCALATED, AlertEventType.OVERDUE)
                     .orElseThrow();
-            levels.stream()
-                    .limit(1 + current.escalations())
-                    .flatMap(Set::stream)
+            // An operator who escalates reaches at least the level above their own.
+            int aboveOwn = IntStream.range(0, levels.size())
+                            .filter(level -> levels.get(level).contains(cause.by()))
+                            .findFirst()
+                            .orElse(-1)
+                    + 1;
+            Stream.concat(
+                            levels.stream()
+                                    .limit(1 + Math.max(current.escalations(), aboveOwn))
+                                    .flatMap(Set::stream),
+                            current.assignee().stream())
                     .filter(person -> !person.equals(cause.by()))
                     .forEach(person -> causes.put(person, cause));
         }

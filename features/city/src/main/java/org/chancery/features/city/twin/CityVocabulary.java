@@ -206,13 +206,16 @@ public final class CityVocabulary {
         return "urn:ngsi-ld:" + type + ":" + name;
     }
 
-    /** Builds an id from another system's key. Bytes that a device id may not contain are written as {@code ~XX}. */
+    /** Builds an id from another system's key. */
     public static String idFromKey(String type, String key) {
-        return id(
-                type,
-                URLEncoder.encode(key, StandardCharsets.UTF_8)
-                        .replace("+", "%20")
-                        .replace("*", "%2A")
-                        .replace('%', '~'));
+        return id(type, encodeKey(key));
+    }
+
+    /** Writes the bytes that a device id may not contain as {@code ~XX}. */
+    public static String encodeKey(String key) {
+        return URLEncoder.encode(key, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace('%', '~');
     }
 }

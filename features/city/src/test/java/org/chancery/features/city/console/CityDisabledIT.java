@@ -50,6 +50,8 @@ class CityDisabledIT {
         List<RouteCheck> checks = List.of(
                 new RouteCheck(ANONYMOUS, "transparency/city", "", ".effects .empty"),
                 new RouteCheck("admin", "city", "", ".screen .empty"),
+                new RouteCheck("admin", "city-import", "", ".devices .notice"),
+                new RouteCheck("admin", "on-call", "", ".devices .empty"),
                 new RouteCheck("admin", "devices", "", ".devices .notice"));
 
         RouteCheck.assertCoverPackage("org.chancery.features.city", checks.subList(1, checks.size()));

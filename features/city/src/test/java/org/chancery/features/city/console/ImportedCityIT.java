@@ -48,6 +48,7 @@ import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.HttpIngestService;
+import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.ingest.DeviceKey;
@@ -66,7 +67,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.BROWSER)
 class ImportedCityIT {
 
-    private static final String MAP = "src/test/resources/org/chancery/features/city/twin/importer/block.osm.pbf";
+    private static final String MAP = "src/test/resources/org/chancery/features/city/importer/block.osm.pbf";
     private static final String DETECTOR = "urn:ngsi-ld:Detector:d1";
     private static final String SECRET = "MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -195,7 +196,7 @@ class ImportedCityIT {
         assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
         page.getByText("Start a corridor here").press("Enter");
         assertThat(page.locator(".city-panel")).containsText("Now select the last road");
-        page.locator(".city-panel a[href*='osm-w21-1']").press("Enter");
+        page.locator(".city-panel a[href*='osm-w21-2']").press("Enter");
         page.locator("#city-act-save-corridor").press("Enter");
         page.locator("#city-name").fill("Mill Lane North");
         screens.check(page, "city-corridor", "en");
@@ -289,6 +290,20 @@ class ImportedCityIT {
         assertThat(retry.headers().getFirst("webhook-signature"))
                 .isEqualTo("v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(UTF_8))));
         assertThat(retry.body()).contains("\"type\":\"alert.raised\"", corridor);
+        await().atMost(TIMEOUT)
+                .until(() -> console.bean(Engine.class)
+                        .service(AlertService.class)
+                        .get(Actor.TWIN, alert)
+                        .caseNumber()
+                        .isPresent());
+        assertThat(console.bean(DigitalTwin.class)
+                        .ngsi()
+                        .handle(
+                                RegistrationCaseFixture.actor(console, "city"),
+                                NgsiService.Request.json("DELETE", "/corridors/" + corridor, new byte[0]))
+                        .status())
+                .as("deleting a corridor with an open case")
+                .isEqualTo(409);
         page.navigate("city?alert=" + alert);
         assertThat(page.locator(".city-panel")).containsText(Pattern.compile("Sent to.*zhao"));
     }

@@ -168,7 +168,12 @@ record TrafficPlanEditor(CityContext context, CityViewModel view, CityEntity sel
         if (response.status() >= 300) {
             throw new EngineException.InvalidInput(
                     "",
-                    response.status() == 409 ? "city.problem.corridor-in-use" : "city.problem.not-saved",
+                    switch (response.status()) {
+                        case 403 -> "city.problem.administrators-only";
+                        case 409 -> "city.problem.corridor-in-use";
+                        case 422 -> "city.problem.no-signal";
+                        default -> "city.problem.not-saved";
+                    },
                     Map.of(
                             "detail",
                             JsonMapper.shared()

@@ -30,13 +30,13 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.Actor;
+import org.chancery.features.city.importer.CityFile;
+import org.chancery.features.city.importer.CityImportException;
+import org.chancery.features.city.importer.CityImporter;
+import org.chancery.features.city.importer.ImportReport;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.ImportBatchResult.Change;
-import org.chancery.features.city.twin.importer.CityFile;
-import org.chancery.features.city.twin.importer.CityImportException;
-import org.chancery.features.city.twin.importer.CityImporter;
-import org.chancery.features.city.twin.importer.ImportReport;
 import org.locationtech.jts.geom.Envelope;
 import org.springframework.beans.factory.ObjectProvider;
 

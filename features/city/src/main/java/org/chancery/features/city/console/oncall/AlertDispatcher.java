@@ -51,9 +51,17 @@ final class AlertDispatcher implements Runnable {
             recordSent();
             Set<String> reachable = new HashSet<>(channel.recipients());
             reachable.removeIf(this::isBackingOff); // the next level stands in for an operator whose mail fails
+            List<String> failed = new ArrayList<>();
             onCall.findDue(Actor.TWIN, reachable).stream()
                     .collect(Collectors.groupingBy(notice -> notice.key().recipient()))
-                    .forEach(this::send);
+                    .forEach((recipient, due) -> {
+                        if (send(recipient, due)) {
+                            backoffs.remove(recipient);
+                        } else {
+                            failed.add(recipient);
+                        }
+                    });
+            failed.forEach(this::backOff); // only now, or one would end during the next recipient's timeout
             recordSent();
         } catch (EngineException e) {
             LOG.info("Sending alerts is delayed: {}", e.code());
@@ -68,17 +76,19 @@ final class AlertDispatcher implements Runnable {
                 && Duration.between(backoff.failedAt(), clock.instant()).abs().compareTo(backoff.delay()) < 0;
     }
 
-    private void send(String recipient, List<Notice> due) {
+    private boolean send(String recipient, List<Notice> due) {
         List<Notice> batch = due.stream().limit(MAX_NOTICES_PER_SEND).toList();
         List<Notice> accepted = channel.send(recipient, batch);
         accepted.forEach(notice -> unrecorded.add(notice.key()));
-        Backoff before = backoffs.remove(recipient);
-        if (accepted.isEmpty()) {
-            Duration delay = before == null
-                    ? MIN_BACKOFF
-                    : Collections.min(List.of(before.delay().multipliedBy(2), MAX_BACKOFF));
-            backoffs.put(recipient, new Backoff(clock.instant(), delay));
-        }
+        return !accepted.isEmpty();
+    }
+
+    private void backOff(String recipient) {
+        Backoff before = backoffs.get(recipient);
+        Duration delay = before == null
+                ? MIN_BACKOFF
+                : Collections.min(List.of(before.delay().multipliedBy(2), MAX_BACKOFF));
+        backoffs.put(recipient, new Backoff(clock.instant(), delay));
     }
 
     private void recordSent() {

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The webhook for the city's alerts, under {@code chancery.city.webhook.*}. Keep it equal on all nodes.
+ * Alert webhook settings, under {@code chancery.city.webhook.*}. Keep them equal on all nodes.
  *
  * @param url receives each change of an alert's state; HTTPS unless it is on this machine
  * @param secretFile file with the signing secret: at least 24 bytes in base64, optionally after {@code whsec_}

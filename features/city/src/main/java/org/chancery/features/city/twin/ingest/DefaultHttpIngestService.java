@@ -1,7 +1,6 @@
 package org.chancery.features.city.twin.ingest;
 
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -56,18 +55,15 @@ record DefaultHttpIngestService(
         if (mapping.isEmpty() || !delivery.isJson()) {
             return Optional.of("Send JSON, after declaring a mapping for this gateway.");
         }
-        try {
-            List<GatewayMapping.MappedReport> reports = mapping.get().apply(delivery);
-            if (reports.isEmpty()) {
-                return Optional.of("The message has none of the mapping's values.");
-            }
-            boolean anyKnown = reports.stream()
-                    .anyMatch(report -> keys.findBehind(delivery.sender(), report.deviceKey())
-                            .isPresent());
-            return anyKnown ? Optional.empty() : Optional.of("The device is not enrolled with this gateway.");
-        } catch (IllegalArgumentException unreadable) {
-            return Optional.of(unreadable.getMessage());
+        GatewayMapping.MappedMessage message = mapping.get().apply(delivery);
+        if (message.reports().isEmpty()) {
+            return Optional.of(
+                    message.problems().stream().findFirst().orElse("The message has none of the mapping's values."));
         }
+        boolean anyKnown = message.reports().stream()
+                .anyMatch(report -> keys.findBehind(delivery.sender(), report.candidateIds())
+                        .isPresent());
+        return anyKnown ? Optional.empty() : Optional.of("The device is not enrolled with this gateway.");
     }
 
     @Override

@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor;
 import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.api.DeviceService.Credential;
-import org.chancery.features.city.twin.CityVocabulary;
-import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 
 /** An in-memory cache of the active device keys. Thread-safe. */
 final class DeviceKeyCache {
@@ -40,11 +38,9 @@ final class DeviceKeyCache {
         return Optional.ofNullable(enrolled.get(id));
     }
 
-    /** Finds a device of a gateway by its id, or by the key from which its id was made. Empty if that is ambiguous. */
-    Optional<EnrolledDevice> findBehind(String gateway, String key) {
-        List<EnrolledDevice> found = Stream.concat(
-                        Stream.of(key), NgsiVocabulary.TYPES.stream().map(type -> CityVocabulary.idFromKey(type, key)))
-                .flatMap(id -> find(id).stream())
+    /** Finds the one device among these that is enrolled with the gateway; empty if there are none or several. */
+    Optional<EnrolledDevice> findBehind(String gateway, Stream<String> ids) {
+        List<EnrolledDevice> found = ids.flatMap(id -> find(id).stream())
                 .filter(device -> device.gateway().equals(gateway))
                 .toList();
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record GatewayMapping(
         JsonPointer records, String device, Optional<JsonPointer> time, Map<String, ValueSource> values) {
 
+    private static final int MAX_KEY_LENGTH = 200;
     private static final String BY_KEY = "key";
     private static final String BY_TOPIC = "topic:";
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,15}(\\.\\d{1,15})?");
@@ -45,8 +47,22 @@ public record GatewayMapping(
     /** @param scale the factor that converts a number to the twin's unit */
     record ValueSource(JsonPointer path, double scale) {}
 
-    /** @param deviceKey the gateway's name for the device */
-    record MappedReport(String deviceKey, Instant time, Map<String, Object> values) {}
+    /**
+     * @param deviceKey the gateway's name for the device
+     * @param timed false if the time is that of arrival
+     */
+    record MappedReport(String deviceKey, Instant time, boolean timed, Map<String, Object> values) {
+
+        /** Returns the ids that the key can stand for: itself, or the id made from it for any type. */
+        Stream<String> candidateIds() {
+            String name = CityVocabulary.encodeKey(deviceKey);
+            return Stream.concat(
+                    Stream.of(deviceKey), NgsiVocabulary.TYPES.stream().map(type -> CityVocabulary.id(type, name)));
+        }
+    }
+
+    /** @param problems the reason for each record that could not be read, in English */
+    record MappedMessage(List<MappedReport> reports, List<String> problems) {}
 
     /** Returns the mapping of the gateway with this login, if it has a valid one. */
     static Optional<GatewayMapping> find(CityState city, String login) {
@@ -104,51 +120,50 @@ public record GatewayMapping(
         return JsonPointer.compile(path.asString());
     }
 
-    /**
-     * Extracts the reports. Records without any declared value, such as status messages, are ignored.
-     *
-     * @throws IllegalArgumentException if the message is not JSON, or a report lacks its device or time
-     */
-    List<MappedReport> apply(IngestQueue.Delivery delivery) {
+    /** Extracts the reports, oldest first. Records without any declared value, such as status messages, are ignored. */
+    MappedMessage apply(IngestQueue.Delivery delivery) {
         JsonNode content;
         try {
             content = JsonMapper.shared().readTree(delivery.payload()).at(records);
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("The message is not JSON.");
+            return new MappedMessage(List.of(), List.of("The message is not JSON."));
         }
-        List<MappedReport> reports = new ArrayList<>();
+        MappedMessage message = new MappedMessage(new ArrayList<>(), new ArrayList<>());
         BiConsumer<String, JsonNode> collect = (key, group) -> {
             for (JsonNode item : group.isArray() ? group : List.of(group)) {
-                Map<String, Object> found = readValues(item);
-                if (!found.isEmpty()) {
-                    reports.add(new MappedReport(
-                            key.isEmpty() ? readDevice(item, delivery.topic()) : key,
-                            time.map(item::at)
-                                    .map(GatewayMapping::parseTime)
-                                    .orElse(delivery.arrivedAt())
-                                    .truncatedTo(ChronoUnit.MILLIS),
-                            found));
+                try {
+                    readRecord(item, key, delivery.arrivedAt()).ifPresent(message.reports::add);
+                } catch (IllegalArgumentException unreadable) {
+                    message.problems.add(unreadable.getMessage());
                 }
             }
         };
         if (device.equals(BY_KEY)) {
             content.forEachEntry(collect);
         } else {
-            collect.accept("", content);
+            collect.accept(device.startsWith(BY_TOPIC) ? topicLevel(delivery.topic()) : "", content);
         }
-        reports.sort(Comparator.comparing(MappedReport::time));
-        return reports;
+        message.reports.sort(Comparator.comparing(MappedReport::time));
+        return message;
     }
 
-    private String readDevice(JsonNode item, String topic) {
-        String key = device.startsWith(BY_TOPIC)
-                ? Stream.of(topic.split("/"))
-                        .skip(Integer.parseInt(device.substring(BY_TOPIC.length())) - 1)
-                        .findFirst()
-                        .orElse("")
-                : item.at(device).asString("");
-        require(!key.isEmpty(), "A record has no device at " + device + ".");
-        return key;
+    private String topicLevel(String topic) {
+        return Stream.of(topic.split("/"))
+                .skip(Integer.parseInt(device.substring(BY_TOPIC.length())) - 1)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** @param outerKey the device, unless the record names it */
+    private Optional<MappedReport> readRecord(JsonNode item, String outerKey, Instant arrivedAt) {
+        Map<String, Object> found = readValues(item);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        String key = device.startsWith("/") ? item.at(device).asString("") : outerKey;
+        require(!key.isEmpty() && key.length() <= MAX_KEY_LENGTH, "A record has no valid device at " + device + ".");
+        Instant at = time.map(item::at).map(GatewayMapping::parseTime).orElse(arrivedAt);
+        return Optional.of(new MappedReport(key, at.truncatedTo(ChronoUnit.MILLIS), time.isPresent(), found));
     }
 
     private Map<String, Object> readValues(JsonNode item) {

@@ -54,31 +54,14 @@ record IngestLeaderState(
     }
 
     private List<SensorReading> map(GatewayMapping mapping, Delivery delivery) {
-        List<GatewayMapping.MappedReport> mapped;
-        try {
-            mapped = mapping.apply(delivery);
-        } catch (IllegalArgumentException unreadable) {
-            recordMalformed(delivery, "mapping");
-            return List.of();
-        }
+        GatewayMapping.MappedMessage message = mapping.apply(delivery);
+        message.problems().forEach(problem -> recordMalformed(delivery, "mapping"));
         List<SensorReading> readings = new ArrayList<>();
-        for (GatewayMapping.MappedReport report : mapped) {
-            keys.findBehind(delivery.sender(), report.deviceKey())
+        for (GatewayMapping.MappedReport report : message.reports()) {
+            keys.findBehind(delivery.sender(), report.candidateIds())
                     .ifPresentOrElse(
                             device -> readings.addAll(reports.toReadings(device, report, delivery.arrivedAt())),
-                            () -> faults.record(
-                                    delivery.sender(),
-                                    IngestFault.Kind.UNKNOWN_DEVICE,
-                                    1,
-                                    Map.of(
-                                            "why",
-                                            "not-behind-gateway",
-                                            "id",
-                                            DeviceService.ID
-                                                            .matcher(report.deviceKey())
-                                                            .matches()
-                                                    ? report.deviceKey()
-                                                    : "")));
+                            () -> reports.recordUnknownDevice(delivery.sender(), report));
         }
         return readings;
     }

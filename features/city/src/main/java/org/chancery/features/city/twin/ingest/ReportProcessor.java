@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.chancery.features.city.api.DeviceService;
 import org.chancery.features.city.twin.IngestConfig;
 import org.chancery.features.city.twin.IngestFault;
 import org.chancery.features.city.twin.ReadingQuality;
@@ -93,7 +94,7 @@ final class ReportProcessor {
         return readings;
     }
 
-    /** Converts a report that a gateway vouches for. It has no number, so repeats are recognised by their time. */
+    /** Converts a report that a gateway vouches for. It has no number, so only a repeat of the newest time is dropped. */
     List<SensorReading> toReadings(EnrolledDevice device, GatewayMapping.MappedReport report, Instant arrivedAt) {
         if (!isDescribed(device)) {
             return List.of();
@@ -115,20 +116,11 @@ final class ReportProcessor {
                                     readModel.now().reported(device.id()).get(attribute))
                             .map(SensorReading::at)
                             .orElse(Instant.MIN));
-            boolean isNewest = report.time().isAfter(newest);
+            boolean isNewest = report.time().isAfter(newest) || !report.timed();
             if (isNewest && quality.isTimely()) {
                 newestVouched.put(series, report.time());
             }
-            if (isNewest
-                    || report.time().isBefore(newest)
-                            && readModel
-                                    .readings(
-                                            device.id(),
-                                            attribute,
-                                            report.time(),
-                                            report.time().plusMillis(1),
-                                            1)
-                                    .isEmpty()) {
+            if (isNewest || report.time().isBefore(newest)) {
                 readings.add(new SensorReading(
                         device.id(),
                         attribute,
@@ -139,6 +131,15 @@ final class ReportProcessor {
             }
         });
         return readings;
+    }
+
+    /** Names a household's device by its full id, by which the read model withholds the fault. */
+    void recordUnknownDevice(String gateway, GatewayMapping.MappedReport report) {
+        String id = report.candidateIds()
+                .filter(readModel::isPersonal)
+                .findFirst()
+                .orElse(DeviceService.ID.matcher(report.deviceKey()).matches() ? report.deviceKey() : "");
+        faults.record(gateway, IngestFault.Kind.UNKNOWN_DEVICE, 1, Map.of("why", "not-behind-gateway", "id", id));
     }
 
     /** Without an entity, it is unknown whether the data is personal. */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
@@ -18,8 +20,10 @@ import org.chancery.features.city.twin.TrafficControl;
 /**
  * Handles {@code corridors}, our extension with which operators define corridors. They choose only the roads. The links of
  * signals, signs and detectors follow from the topology that administrators maintain, and commands still need a case.
+ *
+ * @param hasOpenCase tests the id of a corridor
  */
-record CorridorHandler(EntityWriter writer) {
+record CorridorHandler(EntityWriter writer, Predicate<String> hasOpenCase) {
 
     private static final int DEFAULT_EXTRA_GREEN_SECONDS = 10;
     private static final int MAX_NAME_LENGTH = 60;
@@ -50,26 +54,39 @@ record CorridorHandler(EntityWriter writer) {
                     corridor.withLocation(RoadRouter.outline(
                             Stream.concat(earlier, roads.stream()).distinct().toList())),
                     List.of());
-            findMembers(city, roads).forEach(member -> link(changes, member, corridor.id()));
+            List<CityEntity> added = findMembers(city, corridor.id(), roads);
+            if (Stream.concat(added.stream(), members(city, corridor.id()))
+                    .noneMatch(member -> member.type().equals(CityVocabulary.SIGNAL))) {
+                throw NgsiException.Kind.UNSUPPORTED.exception("Every plan needs a signal, and this route has none.");
+            }
+            added.forEach(member -> link(changes, member, corridor.id()));
         });
         return NgsiExchange.NO_CONTENT;
     }
 
     /** Returns the roads and their devices. The first detector becomes an entry, whose readings raise alerts. */
-    private static List<CityEntity> findMembers(CityState city, List<CityEntity> roads) {
+    private static List<CityEntity> findMembers(CityState city, String corridor, List<CityEntity> roads) {
         Function<String, List<CityEntity>> along = type -> roads.stream()
                 .flatMap(road -> city.ofType(type).stream()
                         .filter(device -> !device.isPersonal()
                                 && device.links(CityVocabulary.OBSERVES).contains(road.id())))
                 .toList();
         List<CityEntity> members = new ArrayList<>(along.apply(CityVocabulary.DETECTOR));
-        if (!members.isEmpty()) {
+        Set<String> route = roads.stream().map(CityEntity::id).collect(Collectors.toSet());
+        boolean continuesCorridor = city.ofType(CityVocabulary.ROAD).stream()
+                .filter(road -> road.links(CityVocabulary.ON_CORRIDOR).contains(corridor) && !route.contains(road.id()))
+                .anyMatch(road -> road.links(CityVocabulary.NEXT_ROADS)
+                                .contains(roads.getFirst().id())
+                        && !roads.getFirst().links(CityVocabulary.NEXT_ROADS).contains(road.id())); // not by a U-turn
+        if (!members.isEmpty() && !continuesCorridor) {
+            members.replaceAll(detector -> detector.without(CityVocabulary.ENTRY));
             members.set(0, members.getFirst().withProperty(CityVocabulary.ENTRY, true));
         }
         members.addAll(along.apply(CityVocabulary.SIGN));
         members.addAll(roads);
-        roads.stream()
-                .flatMap(road -> road.links(CityVocabulary.ENDS_AT).stream())
+        Stream.concat(
+                        roads.stream().flatMap(road -> road.links(CityVocabulary.ENDS_AT).stream()),
+                        along.apply(CityVocabulary.SIGNAL).stream().map(CityEntity::id))
                 .distinct()
                 .flatMap(id -> city.entity(id).stream())
                 .map(signal -> signal.withProperty(
@@ -96,12 +113,15 @@ record CorridorHandler(EntityWriter writer) {
             changes.find(id)
                     .filter(entity -> entity.type().equals(CityVocabulary.CORRIDOR))
                     .orElseThrow(() -> NgsiException.notFound("corridor " + id));
-            if (members(city, id)
-                    .anyMatch(member -> hasActiveMeasure(city, member))) { // no case could undo it afterwards
+            if (hasOpenCase.test(id)
+                    || members(city, id)
+                            .anyMatch(member -> hasActiveMeasure(city, member))) { // no case could undo it afterwards
                 throw NgsiException.Kind.EXISTS.exception(
-                        "A plan is in force on this corridor. End it first. Nothing was changed.");
+                        "This corridor has an open case or a plan in force. Nothing was changed.");
             }
-            changes.allowTopologyChanges();
+            if (members(city, id).noneMatch(member -> member.type().equals(CityVocabulary.BUS_LINE))) {
+                changes.allowTopologyChanges(); // an operator could not link a bus line again
+            }
             members(city, id)
                     .forEach(member -> changes.put(
                             member.without(CityVocabulary.ON_CORRIDOR).without(CityVocabulary.ENTRY), List.of()));
@@ -114,7 +134,9 @@ record CorridorHandler(EntityWriter writer) {
         Stream<Object> values = Stream.concat(
                 city.reported(device.id()).values().stream().map(SensorReading::value),
                 city.desired(device.id()).values().stream()
-                        .filter(command -> !command.stage().isFinal())
+                        .filter(command -> !command.stage().isFinal()
+                                || city.reported(device.id()).values().stream()
+                                        .noneMatch(reading -> reading.at().isAfter(command.at())))
                         .map(DeviceCommand::value));
         return TrafficControl.of(device)
                 .filter(control -> values.anyMatch(control.activeValue()::equals))

@@ -50,8 +50,12 @@ record EntityImportHandler(EntityWriter writer) {
         try {
             EntityFragment fragment = EntityFragment.parse(NgsiJson.normalize(item), exchange);
             Optional<CityEntity> before = changes.find(fragment.requireId());
+            boolean fromNetwork =
+                    fragment.attributes().containsKey(CityVocabulary.NEXT_ROADS); // it knows the road's end
             CityEntity after = linkToDistrict(
-                    before.map(fragment::appendTo).orElseGet(() -> fragment.toEntity(fragment.requireId())),
+                    before.map(known -> fromNetwork ? known.without(CityVocabulary.ENDS_AT) : known)
+                            .map(fragment::appendTo)
+                            .orElseGet(() -> fragment.toEntity(fragment.requireId())),
                     exchange.readModel().now());
             if (before.filter(after::equals).isPresent()) {
                 return new EntityOutcome(Change.UNCHANGED, "", List.of());
@@ -63,7 +67,7 @@ record EntityImportHandler(EntityWriter writer) {
             }
             List<String> unknown = fragment.attributes().keySet().stream()
                     .flatMap(name -> after.links(name).stream())
-                    .filter(id -> changes.find(id).isEmpty())
+                    .filter(id -> exchange.readModel().now().entity(id).isEmpty())
                     .toList();
             return new EntityOutcome(before.isPresent() ? Change.UPDATED : Change.CREATED, "", unknown);
         } catch (NgsiException problem) {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.TwinJournal;
@@ -70,8 +71,13 @@ public final class NgsiContextBroker implements NgsiService, AutoCloseable {
         registerReadRoutes();
         registerWriteRoutes(new EntityWriteHandler(writer), new EntityBatchHandler(writer));
         route("POST", "entityOperations/import", new EntityImportHandler(writer)::importBatch);
-        route("POST", "corridors", new CorridorHandler(writer)::addRoute);
-        route("DELETE", "corridors/*", new CorridorHandler(writer)::delete);
+        CorridorHandler corridors = new CorridorHandler(
+                writer,
+                id -> engine.stream()
+                        .flatMap(it -> it.service(CityCaseService.class).cases(Actor.TWIN, Optional.empty()).stream())
+                        .anyMatch(open -> open.subject().equals(id)));
+        route("POST", "corridors", corridors::addRoute);
+        route("DELETE", "corridors/*", corridors::delete);
         registerDocumentRoutes(
                 new SubscriptionHandler(writer, notifier, policy.hosts(), clock), new JsonLdContextHandler(writer));
         forwarder = members.map(any -> new NgsiWriteForwarder(engine.orElseThrow(), journal, this::handleLocally));

@@ -86,6 +86,7 @@ public final class NgsiVocabulary {
             CityVocabulary.OBSERVES,
             CityVocabulary.NEIGHBOURS,
             CityVocabulary.MAPPING,
+            CityVocabulary.PRIORITY_LANES,
             CityVocabulary.ENTRY,
             CityVocabulary.MEASURE);
 
@@ -97,7 +98,6 @@ public final class NgsiVocabulary {
             CityVocabulary.AREA,
             CityVocabulary.EXTRA_GREEN,
             CityVocabulary.DIVERSION,
-            CityVocabulary.PRIORITY_LANES,
             CityVocabulary.INCIDENT,
             CityVocabulary.WEATHER,
             CityVocabulary.USE,

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.features.city.importer.CityFile;
+import org.chancery.features.city.importer.RoadNetwork;
 import org.chancery.features.city.twin.CityEntity;
-import org.chancery.features.city.twin.importer.CityFile;
-import org.chancery.features.city.twin.importer.RoadNetwork;
 
 /**
  * A directory of SUMO files, with one more that holds the twin's devices and peak programmes.

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.chancery.features.city.twin.importer.RoadNetwork;
+import org.chancery.features.city.importer.RoadNetwork;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
 import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 import org.chancery.features.city.twin.simulation.TraciClient.Command;

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.chancery.features.city.importer.RoadNetwork.Edge;
+import org.chancery.features.city.importer.RoadNetwork.Lane;
 import org.chancery.features.city.twin.CityVocabulary;
-import org.chancery.features.city.twin.importer.RoadNetwork.Edge;
-import org.chancery.features.city.twin.importer.RoadNetwork.Lane;
 import org.chancery.features.city.twin.simulation.TraciClient.Command;
 import org.chancery.features.city.twin.simulation.TraciClient.Domain;
 

@@ -15,13 +15,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.features.city.importer.RoadNetwork;
+import org.chancery.features.city.importer.RoadNetwork.Edge;
+import org.chancery.features.city.importer.RoadNetwork.Phase;
+import org.chancery.features.city.importer.RoadNetwork.Turn;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
-import org.chancery.features.city.twin.importer.RoadNetwork;
-import org.chancery.features.city.twin.importer.RoadNetwork.Edge;
-import org.chancery.features.city.twin.importer.RoadNetwork.Phase;
-import org.chancery.features.city.twin.importer.RoadNetwork.Turn;
 import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 
 /** Matches the twin's corridors and devices with a SUMO network. It ignores those that are not on it. Immutable. */
@@ -29,6 +29,15 @@ final class TrafficLayout {
 
     static final List<String> DEVICE_TYPES =
             List.of(CityVocabulary.SIGNAL, CityVocabulary.SIGN, CityVocabulary.BUS_LINE, CityVocabulary.DETECTOR);
+
+    private static final List<String> ATTRIBUTES = List.of(
+            CityVocabulary.ON_CORRIDOR,
+            CityVocabulary.OBSERVES,
+            CityVocabulary.NEIGHBOURS,
+            CityVocabulary.PERIOD,
+            CityVocabulary.EXTRA_GREEN,
+            CityVocabulary.DIVERSION,
+            CityVocabulary.PRIORITY_LANES);
 
     /** No green phase is shortened below this, nor below its own minimum. */
     private static final double MIN_GREEN_SECONDS = 10;
@@ -46,10 +55,14 @@ final class TrafficLayout {
 
     /** Returns the part of a city on which a layout depends. */
     static List<CityEntity> select(CityState city) {
-        Stream<CityEntity> roads = city.ofType(CityVocabulary.ROAD).stream()
-                .map(road -> new CityEntity(road.id(), road.type(), Map.of())
-                        .withLinks(CityVocabulary.ON_CORRIDOR, road.links(CityVocabulary.ON_CORRIDOR)));
-        return Stream.concat(roads, DEVICE_TYPES.stream().flatMap(type -> city.ofType(type).stream()))
+        return Stream.concat(Stream.of(CityVocabulary.ROAD), DEVICE_TYPES.stream())
+                .flatMap(type -> city.ofType(type).stream())
+                .map(entity -> new CityEntity(
+                        entity.id(),
+                        entity.type(),
+                        ATTRIBUTES.stream()
+                                .filter(entity.attributes()::containsKey)
+                                .collect(Collectors.toMap(name -> name, entity.attributes()::get))))
                 .toList();
     }
 

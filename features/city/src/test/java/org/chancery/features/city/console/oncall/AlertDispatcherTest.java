@@ -140,6 +140,26 @@ class AlertDispatcherTest {
     }
 
     @Test
+    void backupWhoEscalatesReachesEveryoneElse() {
+        alerts.escalate(operator("zhao"), alert, REASON);
+
+        assertThat(dispatch()).containsExactly("qian alert-escalated", "sun alert-escalated", "wang alert-escalated");
+    }
+
+    @Test
+    void alertIsSentAgainWhenItsSilenceEnds() {
+        channel.recipients = Set.of("wang", OnCallService.WEBHOOK);
+        dispatch();
+        alerts.silence(WANG, alert, TIME.instant().plusSeconds(60), REASON);
+        assertThat(dispatch()).containsExactly(" alert-silenced");
+
+        advanceMinutes(1);
+
+        assertThat(dispatch()).containsExactly(" alert-raised", "wang alert-raised");
+        assertThat(dispatch()).isEmpty();
+    }
+
+    @Test
     void gapInTheRotaAlertsEveryone() {
         onCall.listShifts(WANG).keySet().forEach(id -> onCall.removeShift(WANG, id));
 

@@ -79,7 +79,7 @@ class GatewayIngestTest {
     }
 
     @Test
-    void repeatedReadingCountsOnceAfterAFailoverAndUntimelyOnesAreNotTrusted() {
+    void repeatedAndUntimelyReadingsAreNotTrustedAfterAFailover() {
         declare(PLAIN);
         String batch = "[" + report("a", 1) + "," + report("a", 2) + "]";
         assertThat(post(batch)).isEqualTo(204);
@@ -92,6 +92,7 @@ class GatewayIngestTest {
                 .containsExactly(
                         ReadingQuality.TRUSTED,
                         ReadingQuality.TRUSTED,
+                        ReadingQuality.LATE,
                         ReadingQuality.LATE,
                         ReadingQuality.CLOCK_SHIFTED,
                         ReadingQuality.TRUSTED);
@@ -155,6 +156,27 @@ class GatewayIngestTest {
                         GATEWAY, city.keys.get(GATEWAY).password(), json(report("a", 0))));
 
         assertThat(city.readings(A)).hasSize(1);
+    }
+
+    @Test
+    void batchKeepsItsReadableRecordsAndHidesAHouseholdsKey() {
+        city.twin.describe(
+                List.of(CityEntity.of(CityVocabulary.METER, "flat-12").withProperty(CityVocabulary.PERSONAL, true)));
+
+        publish(
+                "{'device':'/id','values':{'occupancy':'/v'}}",
+                "any",
+                "[{'id':'a','v':10},{'id':'%s','v':1},{'id':'flat-12','v':1},{'id':'a','v':11}]"
+                        .formatted("x".repeat(201)));
+
+        assertThat(city.readings(A)).extracting(SensorReading::value).containsExactly(10.0, 11.0);
+        IngestFixture.await("both faults", () -> city.faults().size() == 2);
+        assertThat(city.twin
+                        .readModel(IngestFixture.ADMIN)
+                        .faults("", Instant.EPOCH, city.clock.instant().plusSeconds(1), 9)
+                        .toString())
+                .contains("mapping")
+                .doesNotContain("flat-12");
     }
 
     @Test

@@ -37,7 +37,9 @@ class CorridorHandlerTest {
     void corridorLinksTheDevicesAlongItsRoutesUntilItIsDeleted() {
         List<CityEntity> before = List.copyOf(state().entities());
 
-        addRoute("A1B1", "C1D1", "204");
+        addRoute("B1C1", "C1D1", "204");
+        addRoute("A1B1", "C1D1", "204"); // moves the entry upstream
+        addRoute("B1C1", "C1D1", "204");
         addRoute("D1C1", "C1B1", "204");
 
         String corridor = entity("Road:A1B1").links("corridor").getFirst();

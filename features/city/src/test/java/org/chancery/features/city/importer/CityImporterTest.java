@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,7 +80,7 @@ class CityImporterTest {
         assertThat(road.links("signal")).containsExactly(entity("Signal:osm-n2").id());
         assertThat(road.links("nextRoads"))
                 .containsExactly(
-                        entity("Road:osm-w20-2").id(), entity("Road:osm-w21-1").id());
+                        entity("Road:osm-w20-2").id(), entity("Road:osm-w21-2").id());
     }
 
     @Test
@@ -229,6 +229,16 @@ class CityImporterTest {
         assertRefused("empty", "a.json", new byte[0]);
 
         assertThat(state().entities()).isEmpty();
+    }
+
+    @Test
+    void rowThatRefersToARejectedRowIsRejectedToo() {
+        CityImporter lamps = preview(
+                "a.csv", "type,id,longitude,latitude,period,neighbours\nLamp,a,1,1,9,b\nLamp,b,1,1,9,c\nLamp,c,1,1,0,");
+
+        assertThat(problems(lamps))
+                .map(problem -> problem.split(":")[0])
+                .containsExactly("2 unknown-link", "3 unknown-link", "4 rejected");
     }
 
     @Test

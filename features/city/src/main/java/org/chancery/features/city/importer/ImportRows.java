@@ -1,13 +1,13 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.chancery.features.city.importer.ImportReport.RowProblem;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.NgsiService;
-import org.chancery.features.city.twin.importer.ImportReport.RowProblem;
 import org.locationtech.jts.geom.CoordinateFilter;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;

@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import crosby.binary.Fileformat;
 import crosby.binary.file.BlockInputStream;

@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 /** A problem with a file or one of its rows. Its text is the message {@link #messageKey()}, with the detail as {0}. */
 public final class CityImportException extends RuntimeException {

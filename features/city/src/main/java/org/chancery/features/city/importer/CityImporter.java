@@ -1,9 +1,13 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +16,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
+import org.chancery.features.city.importer.ImportReport.RowProblem;
+import org.chancery.features.city.importer.ImportRows.Row;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.ImportBatchResult;
 import org.chancery.features.city.twin.ImportBatchResult.Change;
 import org.chancery.features.city.twin.ImportBatchResult.EntityOutcome;
 import org.chancery.features.city.twin.NgsiService;
-import org.chancery.features.city.twin.importer.ImportReport.RowProblem;
-import org.chancery.features.city.twin.importer.ImportRows.Row;
 import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Envelope;
@@ -68,6 +72,9 @@ public final class CityImporter {
     /** The change of each valid row, by entity id. */
     private final Map<String, Change> changes = new LinkedHashMap<>();
 
+    /** The entities that each row needs and the city lacks. */
+    private final Map<String, List<String>> missingLinks = new HashMap<>();
+
     private CityImporter(Endpoint endpoint, ImportRows rows) {
         this.endpoint = endpoint;
         this.rows = rows;
@@ -82,6 +89,7 @@ public final class CityImporter {
         }
         importer.send(all, true, progress).ifPresent(city -> {
             importer.rejectDistantRows(city.centre());
+            importer.rejectBrokenLinks();
             if (Collections.frequency(importer.changes.values(), Change.CREATED) > city.capacity()) {
                 throw new CityImportException("too-many", NgsiService.MAX_ENTITIES);
             }
@@ -161,10 +169,29 @@ public final class CityImporter {
             reject(row, "rejected", outcome.error().replace("SHACL validation failed: ", ""));
         }
         List<String> nextRoads = row.entity().links(CityVocabulary.NEXT_ROADS); // may lie outside an extract
-        outcome.unknownLinks().stream()
-                .filter(id -> !rows.byId.containsKey(id) && !nextRoads.contains(id))
-                .findFirst()
-                .ifPresent(id -> reject(row, "unknown-link", id));
+        missingLinks.put(
+                row.entity().id(),
+                outcome.unknownLinks().stream()
+                        .filter(id -> !nextRoads.contains(id))
+                        .toList());
+    }
+
+    /** Rejects the rows that refer to nothing, or to a rejected row. */
+    private void rejectBrokenLinks() {
+        Map<String, List<String>> referrers = new HashMap<>();
+        missingLinks.forEach((id, targets) -> targets.forEach(target ->
+                referrers.computeIfAbsent(target, none -> new ArrayList<>()).add(id)));
+        Deque<String> absent = new ArrayDeque<>(referrers.keySet());
+        absent.removeIf(changes::containsKey);
+        while (!absent.isEmpty()) {
+            String target = absent.pop();
+            for (String id : referrers.getOrDefault(target, List.of())) {
+                if (changes.containsKey(id)) {
+                    reject(rows.byId.get(id), "unknown-link", target);
+                    absent.add(id);
+                }
+            }
+        }
     }
 
     /** Finds swapped axes where both orders are valid positions, as in Europe. */

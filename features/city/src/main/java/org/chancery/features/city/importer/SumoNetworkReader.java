@@ -1,13 +1,13 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.chancery.features.city.importer.RoadNetwork.Edge;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
-import org.chancery.features.city.twin.importer.RoadNetwork.Edge;
 import org.locationtech.jts.geom.Coordinate;
 
 /** Reads a SUMO network: each edge becomes a road, and each traffic light a signal. They keep SUMO's ids. */

@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import cn.hutool.core.util.CoordinateUtil;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package org.chancery.features.city.twin.importer;
+package org.chancery.features.city.importer;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -176,15 +177,18 @@ final class OsmReader {
         boolean forwardOnly = oneWay.matches("yes|true|1") || oneWay.isEmpty() && implied;
         List<Long> nodeIds = nodeIds(way);
         List<RoadSection> sections = new ArrayList<>();
-        for (int start = 0, end = 1, number = 1; end < nodeIds.size(); end++) {
+        // Named after their first node, so that a new junction renames no other section. A loop can start two there.
+        Set<String> used = new HashSet<>();
+        UnaryOperator<String> name = node -> key(way) + "-" + node + (used.add(node) ? "" : "-" + sections.size());
+        for (int start = 0, end = 1; end < nodeIds.size(); end++) {
             if (end == nodeIds.size() - 1 || junctions.contains(nodeIds.get(end))) {
-                String key = key(way) + "-" + number++;
+
                 List<Long> part = nodeIds.subList(start, end + 1);
                 if (!oneWay.equals("-1")) {
-                    sections.add(new RoadSection(way, key, part));
+                    sections.add(new RoadSection(way, name.apply(part.getFirst().toString()), part));
                 }
                 if (!forwardOnly) {
-                    sections.add(new RoadSection(way, key + "r", part.reversed()));
+                    sections.add(new RoadSection(way, name.apply(part.getLast() + "r"), part.reversed()));
                 }
                 start = end;
             }
