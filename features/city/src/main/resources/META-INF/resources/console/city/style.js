@@ -62,10 +62,13 @@ export function layers(element, flat) {
       'line-opacity': ['case', shaped('Polygon'), 1, 0.4],
       'line-width': sized(['case', shaped('Polygon'), 3, 30]),
     }, round),
-    layer('buildings', 'fill-extrusion', 'base', is('Building'), {
-      'fill-extrusion-color': c['map-building'],
-      'fill-extrusion-height': flat ? 0 : ['to-number', ['get', 'height'], 0],
-    }),
+    {
+      ...layer('buildings', 'fill-extrusion', 'base', is('Building'), {
+        'fill-extrusion-color': c['map-building'],
+        'fill-extrusion-height': flat ? 0 : ['to-number', ['get', 'height'], 0],
+      }),
+      minzoom: 13, // from further away they are a few pixels each, and a large city has too many
+    },
     layer('lines', 'line', 'layer', shaped('LineString'), {
       'line-color': tone,
       'line-opacity': graded(1, 1, 1, 1, 0, 0, 0),

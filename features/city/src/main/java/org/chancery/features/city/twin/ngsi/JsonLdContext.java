@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.NgsiService;
 
@@ -23,6 +24,13 @@ record JsonLdContext(Map<String, String> terms, Object source) {
 
     private static final JsonLdContext STORED = city("");
 
+    /** The stored name of each IRI that the default context defines, because compacting scans all terms. */
+    private static final Map<String, String> STORED_NAMES = Stream.concat(
+                    NgsiVocabulary.CORE_TERMS.values().stream(), NgsiVocabulary.CITY_TERMS.values().stream())
+            .distinct()
+            .collect(Collectors.toUnmodifiableMap(
+                    iri -> iri, iri -> STORED.compact(iri).orElse(iri)));
+
     /** Returns the default context, used if the client specifies none (5.5.5). */
     static JsonLdContext city(String baseUrl) {
         return new JsonLdContext(NgsiVocabulary.CITY_TERMS, baseUrl + PATH + "city");
@@ -33,7 +41,9 @@ record JsonLdContext(Map<String, String> terms, Object source) {
         NgsiException.require(
                 TERM.matcher(term).matches() || NgsiJson.isUri(term), term + " is not a valid name (4.6.2).");
         String iri = expand(term);
-        return STORED.compact(iri).orElse(iri);
+        return Optional.ofNullable(STORED_NAMES.get(iri))
+                .or(() -> STORED.compact(iri))
+                .orElse(iri);
     }
 
     /** Returns the stored name, rejecting the entity keywords {@code id} and {@code type}. */

@@ -39,7 +39,9 @@ final class TrafficLayout {
             CityVocabulary.DIVERSION,
             CityVocabulary.PRIORITY_LANES);
 
-    /** No green phase is shortened below this, nor below its own minimum. */
+    private static final double MIN_PHASE_SECONDS = 3;
+
+    /** No movement's green time is shortened below this. */
     private static final double MIN_GREEN_SECONDS = 10;
 
     final RoadNetwork network;
@@ -142,11 +144,9 @@ final class TrafficLayout {
                 .filter(i -> phases.get(i).state().matches("[^yYu]*[gG][^yYu]*"))
                 .boxed()
                 .toList();
-        Function<Integer, Long> served = i -> links.stream()
-                .filter(link -> phases.get(i).state().regionMatches(true, link, "g", 0, 1))
-                .count();
-        Function<Integer, Double> spare =
-                i -> lengths[i] - Math.max(MIN_GREEN_SECONDS, phases.get(i).minSeconds());
+        Function<Integer, Long> served =
+                i -> links.stream().filter(link -> isGreen(phases.get(i), link)).count();
+        Function<Integer, Double> spare = i -> spareSeconds(phases, lengths, i);
         green.stream()
                 .max(Comparator.comparing(served).thenComparing(i -> lengths[i]))
                 .ifPresent(best -> {
@@ -164,5 +164,35 @@ final class TrafficLayout {
                 .mapToObj(i -> new Phase(
                         lengths[i], phases.get(i).minSeconds(), phases.get(i).state()))
                 .toList();
+    }
+
+    /**
+     * Returns by how much a phase may be shortened. Real programmes split one green time into many phases, and a short phase
+     * after a yellow one lets the junction clear.
+     */
+    private static double spareSeconds(List<Phase> phases, double[] lengths, int index) {
+        Phase phase = phases.get(index);
+        boolean followsYellow =
+                phases.get(Math.floorMod(index - 1, phases.size())).state().matches(".*[yY].*");
+        double minimum = Math.max(phase.minSeconds(), followsYellow ? MIN_GREEN_SECONDS : MIN_PHASE_SECONDS);
+        return IntStream.range(0, phase.state().length())
+                .filter(link -> isGreen(phase, link))
+                .mapToDouble(link -> greenSeconds(phases, lengths, index, link) - MIN_GREEN_SECONDS)
+                .reduce(lengths[index] - minimum, Math::min);
+    }
+
+    /** Returns the length of a link's uninterrupted green time around a phase. */
+    private static double greenSeconds(List<Phase> phases, double[] lengths, int index, int link) {
+        return IntStream.of(-1, 1)
+                .flatMap(direction -> IntStream.range(0, phases.size())
+                        .map(step -> Math.floorMod(index + direction * step, phases.size()))
+                        .takeWhile(i -> isGreen(phases.get(i), link)))
+                .distinct()
+                .mapToDouble(i -> lengths[i])
+                .sum();
+    }
+
+    private static boolean isGreen(Phase phase, int link) {
+        return phase.state().regionMatches(true, link, "g", 0, 1);
     }
 }

@@ -29,6 +29,21 @@ class TrafficLayoutTest {
     }
 
     @Test
+    void greenTimeThatIsSplitIntoShortPhasesIsShortenedButClearanceIsNot() {
+        List<Phase> phases = List.of(
+                new Phase(20, 0, "Grr"),
+                new Phase(3, 0, "yrG"),
+                new Phase(5, 0, "rrG"),
+                new Phase(8, 0, "rGG"),
+                new Phase(8, 0, "rGG"),
+                new Phase(3, 0, "ryy"));
+
+        assertThat(TrafficLayout.shiftGreen(phases, Set.of(0), 30))
+                .map(Phase::seconds)
+                .containsExactly(26.0, 3.0, 5.0, 3.0, 7.0, 3.0);
+    }
+
+    @Test
     void signalOffAnyCorridorKeepsItsTimes() {
         assertThat(TrafficLayout.shiftGreen(PROGRAMME, Set.of(), 10)).isEqualTo(PROGRAMME);
     }
