@@ -18,6 +18,8 @@ import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Checks the files in {@code docs/deploy} as far as possible without their target systems. */
@@ -51,11 +53,12 @@ class DeployFilesTest {
                 .containsExactly("/actuator/health/liveness", "/actuator/health/readiness");
     }
 
-    @Test
-    void alertsUseExistingMetrics() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"chancery-alerts.yaml", "grafana-dashboard.json"})
+    void monitoringUsesExistingMetrics(String file) throws IOException {
         assertThat(documents("prometheus.yaml")).hasSize(1);
-        assertThat(documents("chancery-alerts.yaml")).hasSize(1);
-        Set<String> used = findAll("(chancery_\\w+)", Files.readString(DEPLOY.resolve("chancery-alerts.yaml")));
+        assertThat(documents(file)).hasSize(1);
+        Set<String> used = findAll("(chancery_\\w+)", Files.readString(DEPLOY.resolve(file)));
         Set<String> documented =
                 findAll("(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/reference/metrics.md")));
         assertThat(used)

@@ -1,31 +1,15 @@
 package org.chancery.perf.city;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.perf.Timing;
+import org.chancery.perf.ChromiumPage;
 
-/**
- * Opens the operator's map in Chromium and records when each alert pin appears. Uses the DevTools protocol directly,
- * because Playwright would add 200 MB to the downloads of {@code chancery run}.
- */
-final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+/** Opens the operator's map in Chromium and records when each alert pin appears. */
+final class MapBrowserProbe implements AutoCloseable {
 
     private static final String SIGN_IN = """
             (() => { const [name, secret] = ['username', 'password'].map(it => document.querySelector(`input[name=${it}]`));
@@ -40,82 +24,23 @@ final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
                 .forEach(pin => pinned[pin.dataset.id] ??= Date.now())).observe(document.body, {childList: true, subtree: true}),
               true)""";
 
-    private final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
-    private final StringBuilder buffer = new StringBuilder();
-    private final Process chromium;
-    private WebSocket page;
+    private final ChromiumPage page;
 
     MapBrowserProbe(String baseUrl, Path profile) throws IOException, InterruptedException {
-        chromium = new ProcessBuilder(
-                        "chromium",
-                        "--headless",
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--enable-unsafe-swiftshader",
-                        "--disable-background-networking",
-                        "--window-size=1280,800",
-                        "--remote-debugging-port=0",
-                        "--user-data-dir=" + profile,
-                        baseUrl + "/city")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        page = new ChromiumPage(baseUrl + "/city", profile);
         try {
-            Timing.await("a page in Chromium", TIMEOUT, 500, () -> tryConnect(profile.resolve("DevToolsActivePort")));
-            await(SIGN_IN);
-            await(OBSERVE_PINS);
+            page.await(SIGN_IN);
+            page.await(OBSERVE_PINS);
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private boolean tryConnect(Path portFile) throws IOException {
-        if (!Files.exists(portFile) || Files.size(portFile) == 0) {
-            return false;
-        }
-        URI list = URI.create("http://127.0.0.1:" + Files.readAllLines(portFile).getFirst() + "/json");
-        for (JsonNode target : JsonCodec.JSON.readTree(list.toURL().openStream())) {
-            if (target.path("type").asText().equals("page")) {
-                URI url = URI.create(target.path("webSocketDebuggerUrl").asText());
-                WebSocket.Builder socket = HttpClient.newHttpClient().newWebSocketBuilder();
-                page = socket.buildAsync(url, this).join();
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private void await(String condition) throws IOException, InterruptedException {
-        if (!Timing.poll(TIMEOUT, 500, () -> evaluate(condition).asBoolean())) {
-            throw new IOException(
-                    "The page shows: " + evaluate("document.body.innerText").asText());
-        }
-    }
-
-    private JsonNode evaluate(String script) throws IOException, InterruptedException {
-        Map<String, Object> params = Map.of("expression", script, "returnByValue", true);
-        page.sendText(JsonCodec.write(Map.of("id", 1, "method", "Runtime.evaluate", "params", params)), true)
-                .join();
-        return JsonCodec.parse(Objects.requireNonNullElse(responses.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "{}"))
-                .at("/result/result/value");
-    }
-
-    @Override
-    public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
-        buffer.append(text);
-        if (last) {
-            responses.add(buffer.toString());
-            buffer.setLength(0);
-        }
-        socket.request(1);
-        return null;
-    }
-
     /** Returns when each pin appeared, by alert id. */
     Map<String, Instant> pinTimes() throws IOException, InterruptedException {
         Map<String, Instant> pinned = new HashMap<>();
-        evaluate("window.pinned")
+        page.evaluate("window.pinned")
                 .properties()
                 .forEach(pin -> pinned.put(
                         pin.getKey(), Instant.ofEpochMilli(pin.getValue().asLong())));
@@ -123,14 +48,11 @@ final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
     }
 
     Duration cpuTime() {
-        return Stream.concat(Stream.of(chromium.toHandle()), chromium.descendants())
-                .flatMap(process -> process.info().totalCpuDuration().stream())
-                .reduce(Duration.ZERO, Duration::plus);
+        return page.cpuTime();
     }
 
     @Override
     public void close() {
-        chromium.descendants().forEach(ProcessHandle::destroyForcibly);
-        chromium.destroyForcibly().onExit().join();
+        page.close();
     }
 }
