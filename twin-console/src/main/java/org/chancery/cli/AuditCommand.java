@@ -130,7 +130,7 @@ final class AuditCommand implements Callable<Integer> {
     private int verifyStores(LedgerNode node, int found) {
         SortedMap<String, LedgerException> damaged = node.verifyStores();
         if (damaged.isEmpty()) {
-            printer.printLine("stores.sound", node.ledger().status().peers().size());
+            printer.printLine("stores.sound");
             return found;
         }
         damaged.forEach((voter, damage) -> printer.printLine("stores.damaged", voter, damage.getMessage()));

@@ -189,7 +189,7 @@ class AuditCommandIT {
             Files.write(journal, intact);
         }
         CommandResult result = audit(data);
-        assertThat(result.text()).contains("all 3 voters was read: they are sound");
+        assertThat(result.text()).contains("on this node was read: they are sound");
         assertThat(result.exit()).isEqualTo(ExitCodes.OK);
     }
 
