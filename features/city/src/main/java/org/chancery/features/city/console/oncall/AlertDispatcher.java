@@ -42,6 +42,8 @@ final class AlertDispatcher implements Runnable {
     /** Sent but not yet committed, for example for lack of a quorum. Nothing more is sent until they are. */
     private final List<OnCallService.NoticeKey> unrecorded = new ArrayList<>();
 
+    private int webhookBatches;
+
     AlertDispatcher(OnCallService onCall, AlertChannel channel, InstantSource clock) {
         this.onCall = onCall;
         this.channel = channel;
@@ -82,8 +84,9 @@ final class AlertDispatcher implements Runnable {
         List<Notice> batch = due.stream()
                 .filter(notice -> !isRunning(webhookBackoffs.get(notice.key())))
                 .limit(MAX_NOTICES_PER_SEND)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         if (!batch.isEmpty()) {
+            Collections.rotate(batch, -webhookBatches++); // a timeout ends the batch, so no notice may always be first
             send(OnCallService.WEBHOOK, batch); // accepted notices are not due again
             batch.forEach(notice -> webhookBackoffs.compute(notice.key(), (key, before) -> extend(before)));
         }

@@ -196,6 +196,25 @@ class AlertDispatcherTest {
     }
 
     @Test
+    void noticeThatAlwaysTimesOutDoesNotBlockTheNext() {
+        channel.recipients = Set.of(OnCallService.WEBHOOK);
+        dispatch();
+        alerts.acknowledge(WANG, alert, "");
+        alerts.raise(
+                Actor.TWIN,
+                new AlertService.Breach(
+                        "congestion", "urn:c", List.of("urn:d"), 2, 61, 35, Sha256.base64Url("more"), "jam", "urn:c"));
+        channel.timingOut =
+                Set.of(onCall.findDue(Actor.TWIN, channel.recipients).getFirst().key());
+
+        List<String> sent = new ArrayList<>(dispatch());
+        advanceMinutes(1);
+        sent.addAll(dispatch());
+
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
     void invalidOrRepeatedShiftChangesNothing() {
         Shift valid = shift("sun", Level.PRIMARY, 0, 5);
         for (Shift invalid : List.of(
@@ -242,6 +261,7 @@ class AlertDispatcherTest {
         private final List<String> sent = new ArrayList<>();
         private Set<String> recipients = Set.of("wang", "zhao", "sun", "qian");
         private Set<String> failing = Set.of();
+        private Set<OnCallService.NoticeKey> timingOut = Set.of();
 
         @Override
         public Set<String> recipients() {
@@ -250,7 +270,11 @@ class AlertDispatcherTest {
 
         @Override
         public List<Notice> send(String recipient, List<Notice> notices) {
-            List<Notice> accepted = failing.contains(recipient) ? List.of() : notices;
+            List<Notice> accepted = failing.contains(recipient)
+                    ? List.of()
+                    : notices.stream()
+                            .takeWhile(notice -> !timingOut.contains(notice.key()))
+                            .toList();
             accepted.forEach(notice -> sent.add(recipient + " " + notice.cause().transition()));
             return accepted;
         }
