@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Ledger;
@@ -80,7 +81,7 @@ public final class LocalVoterGroup implements AutoCloseable {
     private final GroupKeyManager keys;
     private final Optional<LogKeyCoordinator> keyCoordinator;
     private final WitnessRegistry witnesses;
-    private final List<DiskSpaceMonitor> diskMonitors;
+    private final Map<String, DiskSpaceMonitor> diskMonitors;
     private volatile Supplier<RaftMembership> membership;
 
     private LocalVoterGroup(LedgerNodeConfig config, RaftSettings settings, Clock clock, boolean changesKeys) {
@@ -110,8 +111,7 @@ public final class LocalVoterGroup implements AutoCloseable {
         keyCoordinator.ifPresent(coordinator -> coordinator.keyManager().onChange(witnesses::setLogKeys));
         this.subjectKeys = new ReplicatedSubjectKeyStore(first(), config.appendTimeout(), this::isRunning);
         this.diskMonitors = slots.values().stream()
-                .map(slot -> new DiskSpaceMonitor(config.disk(), slot, this))
-                .toList();
+                .collect(Collectors.toMap(VoterSlot::id, slot -> new DiskSpaceMonitor(config.disk(), slot, this)));
     }
 
     /** Makes a cluster node apply membership changes from the log and serve join requests. */
@@ -158,7 +158,7 @@ public final class LocalVoterGroup implements AutoCloseable {
             group.startAll();
             group.awaitReady();
             group.keyCoordinator.filter(coordinator -> !changesKeys).ifPresent(LogKeyCoordinator::start);
-            group.diskMonitors.forEach(DiskSpaceMonitor::start);
+            group.diskMonitors.values().forEach(DiskSpaceMonitor::start);
             return group;
         } catch (RuntimeException e) {
             try {
@@ -419,10 +419,9 @@ public final class LocalVoterGroup implements AutoCloseable {
      */
     @Override
     public void close() {
-        diskMonitors.forEach(DiskSpaceMonitor::close); // first, or it could restart a voter
+        diskMonitors.values().forEach(DiskSpaceMonitor::close); // first, or it could restart a voter
         keyCoordinator.ifPresent(LogKeyCoordinator::close);
         closeAll();
-        diskMonitors.forEach(DiskSpaceMonitor::restoreVoteRecords);
     }
 
     private synchronized void closeAll() {
@@ -431,8 +430,12 @@ public final class LocalVoterGroup implements AutoCloseable {
         slots.forEach((id, slot) -> stopping.put(
                 id,
                 CompletableFuture.runAsync(
-                        slot::stop,
-                        task -> Thread.ofPlatform().daemon().name("stop-" + id).start(task))));
+                                slot::stop,
+                                task -> Thread.ofPlatform()
+                                        .daemon()
+                                        .name("stop-" + id)
+                                        .start(task))
+                        .thenRun(diskMonitors.get(id)::restoreVoteRecords)));
         try {
             CompletableFuture.allOf(stopping.values().toArray(CompletableFuture[]::new))
                     .orTimeout(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
