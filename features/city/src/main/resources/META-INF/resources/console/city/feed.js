@@ -2,6 +2,7 @@
 export class Feed {
   #shapes = new Map();
   #last = {};
+  #buildings = {};
 
   constructor(signal) {
     this.signal = signal;
@@ -17,6 +18,16 @@ export class Feed {
     const [base, shapes] = await Promise.all([this.#of('base', told.base, at), this.#of(layer, told.edition, at)]);
     // the city changed between the responses; the next load is consistent
     return shapes.edition === told.edition ? { base, shapes, grades, moving: told.moving } : undefined;
+  }
+
+  /** @param bounds west, south, east and north; @returns the buildings there, or nothing if they are already loaded */
+  async buildings({ edition }, bounds, at) {
+    const view = JSON.stringify(bounds);
+    const known = this.#buildings;
+    if (known.edition === edition && (known.complete || known.view === view)) return undefined;
+    const buildings = await this.#get('buildings', { ...bounds, at });
+    this.#buildings = { edition, view, complete: buildings.complete };
+    return buildings;
   }
 
   async #of(layer, edition, at) {

@@ -9,8 +9,6 @@ const NEAREST = 16.3;
 const REST_MILLIS = 200;
 const positions = (geometry) => geometry?.geometries?.flatMap(positions) ?? pairs(geometry?.coordinates ?? []);
 const pairs = (nested) => (typeof nested[0] === 'number' ? [nested] : nested.flatMap(pairs));
-const isBuilding = ({ properties }) => properties.type === 'Building';
-const firstPair = (nested) => (Array.isArray(nested[0]) ? firstPair(nested[0]) : nested);
 
 function hasGraphicsCard() {
   const context = document.createElement('canvas').getContext('webgl2', { failIfMajorPerformanceCaveat: true });
@@ -25,10 +23,10 @@ export class CityMap {
   #shown = { grades: [] };
   #sheet;
   #rough = false;
-  #pendingBuildings;
+  #buildings = NOTHING;
 
   /** @throws if the browser has no WebGL */
-  constructor(library, stage, canvas, { label, flat, chosen, pointed }) {
+  constructor(library, stage, canvas, { label, flat, chosen, pointed, rested }) {
     Object.assign(this, { library, stage, canvas, flat });
     const source = { type: 'geojson', data: NOTHING, maxzoom: 16, tolerance: 0.2, buffer: 48 };
     const software = !hasGraphicsCard();
@@ -52,7 +50,6 @@ export class CityMap {
     this.ready = this.map.once('style.load');
     this.map.on('webglcontextlost', () => (this.ready = this.map.once('style.load')));
     this.map.on('style.load', () => this.#sheet && this.#redraw());
-    this.map.on('render', () => this.#loadBuildings());
     this.map.on('click', ({ point, originalEvent }) => {
       const pin = originalEvent.target.closest('.city-pin');
       const id = pin?.dataset.id ?? this.#at(point)?.properties.id;
@@ -69,21 +66,24 @@ export class CityMap {
       this.paint();
       if (!this.moved) this.#frame(false);
     });
-    if (software) this.#sketchWhileMoving();
+    this.#watchMoves(software, rested);
   }
 
   /** Drags and key presses come in bursts, and a full-quality frame between them would delay the next. */
-  #sketchWhileMoving() {
+  #watchMoves(software, rested) {
     let steps = 0; // a jump fires only one move event
     let rest;
     this.map.on('move', () => {
       clearTimeout(rest);
-      if (++steps === 2) this.#sketch(true);
+      if (++steps === 2) this.#sketch(software);
     });
     this.map.on('moveend', () => {
       steps = 0;
       clearTimeout(rest);
-      rest = setTimeout(() => this.#sketch(false), REST_MILLIS);
+      rest = setTimeout(() => {
+        this.#sketch(false);
+        rested();
+      }, REST_MILLIS);
     });
     this.map.on('remove', () => clearTimeout(rest));
   }
@@ -127,6 +127,7 @@ export class CityMap {
     this.#shown = { base: { ...this.#shown.base }, grades: [] };
     if (this.marked) this.marked.drawn = '';
     this.draw(this.#sheet);
+    this.drawBuildings(this.#buildings);
   }
 
   draw(sheet) {
@@ -134,9 +135,8 @@ export class CityMap {
     const before = this.#shown;
     this.#shown = { base, shapes, grades, moving: JSON.stringify(moving) };
     if (base !== before.base) {
-      this.map.getSource('base').setData({ ...NOTHING, features: base.features.filter((feature) => !isBuilding(feature)) });
-      this.#pendingBuildings = base.features.filter(isBuilding);
-      if (!before.base?.features.length) this.#frame(false);
+      this.map.getSource('base').setData(base);
+      if (!before.base?.outline.length) this.#frame(false);
     }
     if (shapes !== before.shapes) {
       shapes.features.forEach((feature, index) => (feature.id = index));
@@ -154,11 +154,16 @@ export class CityMap {
     if (this.#shown.moving !== before.moving) this.map.getSource('moving').setData(moving);
   }
 
-  /** Indexing a large city's buildings takes seconds, so it waits until they are near enough to be drawn. */
-  #loadBuildings() {
-    if (!this.#pendingBuildings || this.map.getZoom() < BUILDINGS_ZOOM) return;
-    this.map.getSource('buildings')?.setData({ ...NOTHING, features: this.#pendingBuildings });
-    this.#pendingBuildings = undefined;
+  /** Returns the bounds in which buildings are needed, or nothing while the map moves or is too far away. */
+  buildingBounds() {
+    if (this.map.isMoving() || this.map.getZoom() < BUILDINGS_ZOOM) return undefined;
+    const [west, south, east, north] = this.map.getBounds().toArray().flat().map((degrees) => degrees.toFixed(5));
+    return { west, south, east, north };
+  }
+
+  drawBuildings(buildings) {
+    this.#buildings = buildings;
+    this.map.getSource('buildings').setData(buildings);
   }
 
   /** Returns the grade of a feature in the current layer. */
@@ -211,9 +216,7 @@ export class CityMap {
   }
 
   #city() {
-    const outline = (feature) =>
-      isBuilding(feature) && feature.geometry?.coordinates ? [firstPair(feature.geometry.coordinates)] : positions(feature.geometry);
-    return this.#shown.base?.features.flatMap(outline) ?? [];
+    return this.#shown.base?.outline ?? [];
   }
 
   #frame(animate) {

@@ -90,7 +90,7 @@ class CityStage extends HTMLElement {
         this.behind = false;
         const what = this.#wanted();
         const [sheet] = await Promise.all([this.feed.read(this.#told.layer, this.#told.at), this.opened]);
-        if (sheet && this.city) this.#draw(sheet, what);
+        if (sheet && this.city) await this.#draw(sheet, what);
         this.failing = sheet ? undefined : (this.failing ?? Date.now());
       }
     } catch {
@@ -110,6 +110,7 @@ class CityStage extends HTMLElement {
         flat,
         chosen: (kind, id) => this.#say('city-choose', { kind, id }),
         pointed: (feature, point) => this.#point(feature, point),
+        rested: () => this.#follow(),
       });
       this.city = city;
       await city.ready;
@@ -129,11 +130,15 @@ class CityStage extends HTMLElement {
     return `${this.#told.layer} ${this.#told.at}`;
   }
 
-  #draw(sheet, what) {
-    this.city.draw(sheet);
+  async #draw(sheet, what) {
+    const { city } = this;
+    city.draw(sheet);
     this.#mark();
+    const bounds = city.buildingBounds();
+    const buildings = bounds && (await this.feed.buildings(sheet.base, bounds, this.#told.at));
+    if (buildings) city.drawBuildings(buildings);
     this.drawn = what;
-    if (this.dataset.state !== 'drawn') this.city.map.triggerRepaint();
+    if (this.dataset.state !== 'drawn') city.map.triggerRepaint();
   }
 
   #painted() {

@@ -23,7 +23,7 @@ const sized = (pixels) => {
 export const BUILDINGS_ZOOM = 13;
 
 /** The interactive layers, topmost first. */
-export const POINTED = ['moving', 'points', 'households', 'lines', 'areas', 'buildings', 'districts'];
+export const POINTED = ['moving', 'points', 'households', 'lines', 'areas', 'roads', 'buildings', 'districts'];
 
 /** The layers hidden while the map moves, each with a property that hides it without rebuilding tiles. */
 export const DETAILS = {

@@ -12,6 +12,7 @@ import org.chancery.console.shell.DownloadResponses;
 import org.chancery.engine.EngineException;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TwinReadModel;
+import org.locationtech.jts.geom.Envelope;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -23,24 +24,48 @@ import org.springframework.web.bind.annotation.RestController;
 @PermitAll
 class CityFeedController {
 
+    /** More buildings than this take a browser seconds to index. */
+    private static final int MAX_BUILDINGS = 3000;
+
     private final CityMapSnapshotCache snapshots;
 
     CityFeedController(CityMapSnapshotCache snapshots) {
         this.snapshots = snapshots;
     }
 
-    /** Returns a layer's geometries. Fetched once per revision. */
+    /** Returns a layer's geometries, except for buildings. Fetched once per revision. */
     @GetMapping("/city-feed/{layer}/shapes")
     Map<String, Object> shapes(
             @PathVariable String layer,
             @RequestParam(defaultValue = "") String at,
             @RequestParam(defaultValue = "") String language) {
         CityMapSnapshot.LayerData layerData = snapshot(at).layerData(requireLayer(layer));
-        String tag = CityFormatter.languageTag(Locale.forLanguageTag(language));
-        return GeoJsonBuilder.collection(
-                layerData.features().stream()
-                        .map(spot -> GeoJsonBuilder.feature(spot.place(), staticProperties(spot, tag))),
-                Map.of("edition", layerData.revision()));
+        return collection(
+                layerData.features().stream().filter(feature -> !feature.hasType(CityVocabulary.BUILDING)),
+                language,
+                Map.of(
+                        "edition",
+                        layerData.revision(),
+                        "outline",
+                        layerData.outline().map(GeoJsonBuilder::position).toList()));
+    }
+
+    /**
+     * Returns all buildings of a small city, with {@code complete} set, or a large city's buildings in view. The
+     * bounds are in degrees (WGS 84).
+     */
+    @GetMapping("/city-feed/buildings")
+    Map<String, Object> buildings(
+            @RequestParam double west,
+            @RequestParam double south,
+            @RequestParam double east,
+            @RequestParam double north,
+            @RequestParam(defaultValue = "") String at,
+            @RequestParam(defaultValue = "") String language) {
+        CityMapSnapshot snapshot = snapshot(at);
+        boolean complete = snapshot.ofType(CityVocabulary.BUILDING).count() <= MAX_BUILDINGS;
+        Envelope view = complete ? new Envelope(-180, 180, -90, 90) : new Envelope(west, east, south, north);
+        return collection(snapshot.largestBuildings(view, MAX_BUILDINGS), language, Map.of("complete", complete));
     }
 
     /** @param since the tag of the grades that the browser already has */
@@ -52,18 +77,13 @@ class CityFeedController {
             @RequestParam(defaultValue = "") String since) {
         CityMapSnapshot snapshot = snapshot(at);
         CityMapSnapshot.LayerData layerData = snapshot.layerData(requireLayer(layer));
-        String tag = CityFormatter.languageTag(Locale.forLanguageTag(language));
         Stream<MapFeature> buses =
                 requireLayer(layer).includes(CityVocabulary.BUS) ? snapshot.ofType(CityVocabulary.BUS) : Stream.empty();
         Map<String, Object> response = new HashMap<>(Map.of(
                 "base", snapshot.layerData(MapLayer.BASE).revision(),
                 "edition", layerData.revision(),
                 "tag", layerData.tag(),
-                "moving",
-                        GeoJsonBuilder.collection(
-                                buses.filter(bus -> bus.grade() != ConditionGrade.SILENT)
-                                        .map(bus -> GeoJsonBuilder.feature(bus.place(), staticProperties(bus, tag))),
-                                Map.of())));
+                "moving", collection(buses.filter(bus -> bus.grade() != ConditionGrade.SILENT), language, Map.of())));
         snapshots
                 .gradeChanges(layerData, since)
                 .ifPresentOrElse(
@@ -93,6 +113,14 @@ class CityFeedController {
             properties.put("personal", true);
         }
         return properties;
+    }
+
+    private static Map<String, Object> collection(
+            Stream<MapFeature> features, String language, Map<String, Object> foreign) {
+        String tag = CityFormatter.languageTag(Locale.forLanguageTag(language));
+        return GeoJsonBuilder.collection(
+                features.map(feature -> GeoJsonBuilder.feature(feature.place(), staticProperties(feature, tag))),
+                foreign);
     }
 
     private CityMapSnapshot snapshot(String at) {

@@ -3,6 +3,7 @@ package org.chancery.features.city.console.dashboard;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,10 +11,14 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
+import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.GeometryFactory;
 
 /** A graded snapshot of the whole city, shared by all viewers. Thread-safe. */
 final class CityMapSnapshot {
@@ -25,7 +30,17 @@ final class CityMapSnapshot {
      * @param grades one digit per feature
      * @param tag identifies the revision and grades; the same on all nodes
      */
-    record LayerData(List<MapFeature> features, String revision, String grades, String tag) {}
+    record LayerData(List<MapFeature> features, String revision, String grades, String tag) {
+
+        /** Returns the vertices of the features' convex hull, to which the map fits its camera. */
+        Stream<Coordinate> outline() {
+            Geometry all = new GeometryFactory()
+                    .buildGeometry(features.stream()
+                            .flatMap(feature -> feature.place().stream())
+                            .toList());
+            return Stream.of(all.convexHull().getCoordinates());
+        }
+    }
 
     /**
      * @param speed mean speed of the trusted detectors, in km/h
@@ -46,6 +61,7 @@ final class CityMapSnapshot {
     private final CityState state;
     private final Instant time;
     private final Map<String, MapFeature> features;
+    private final Map<String, List<MapFeature>> byType;
     private final Totals totals;
     private final Map<MapLayer, LayerData> layers = new ConcurrentHashMap<>();
 
@@ -53,6 +69,8 @@ final class CityMapSnapshot {
         this.state = state;
         this.time = time;
         this.features = MapFeatureGrader.gradeAll(state, time);
+        this.byType =
+                features().collect(Collectors.groupingBy(MapFeature::type, LinkedHashMap::new, Collectors.toList()));
         this.totals = computeTotals();
     }
 
@@ -77,11 +95,22 @@ final class CityMapSnapshot {
     }
 
     Stream<MapFeature> ofType(String type) {
-        return features().filter(feature -> feature.hasType(type));
+        return byType.getOrDefault(type, List.of()).stream();
     }
 
     Stream<MapFeature> inLayer(MapLayer layer) {
-        return features().filter(feature -> layer.includes(feature.type()));
+        return byType.keySet().stream().filter(layer::includes).flatMap(this::ofType);
+    }
+
+    /** Returns the buildings in view that have the largest footprints. */
+    Stream<MapFeature> largestBuildings(Envelope view, int limit) {
+        return ofType(CityVocabulary.BUILDING)
+                .filter(building -> building.place()
+                        .filter(place -> view.intersects(place.getEnvelopeInternal()))
+                        .isPresent())
+                .sorted(Comparator.comparingDouble(
+                        building -> -building.place().orElseThrow().getArea()))
+                .limit(limit);
     }
 
     LayerData layerData(MapLayer layer) {
@@ -92,6 +121,10 @@ final class CityMapSnapshot {
         List<MapFeature> visible = inLayer(layer)
                 .filter(feature ->
                         !feature.hasType(CityVocabulary.BUS) && feature.place().isPresent())
+                // The base map draws roads without a detector, which are most roads of a real city.
+                .filter(feature -> layer == MapLayer.BASE
+                        || !feature.hasType(CityVocabulary.ROAD)
+                        || feature.grade() != ConditionGrade.PLAIN)
                 .toList();
         long hash = 0;
         StringBuilder grades = new StringBuilder();

@@ -201,9 +201,12 @@ final class MapFeatureGrader {
     }
 
     private Optional<CityEntity> parent(CityEntity entity) {
-        return PARENT_RELATIONS.stream()
-                .flatMap(name -> entity.links(name).stream())
-                .findFirst()
-                .flatMap(state::entity);
+        for (String relation : PARENT_RELATIONS) {
+            List<String> ids = entity.links(relation);
+            if (!ids.isEmpty()) {
+                return state.entity(ids.getFirst());
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.locationtech.jts.geom.Coordinate;
+import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.Polygon;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
@@ -166,6 +167,45 @@ class CityMapSnapshotTest {
     }
 
     @Test
+    void crowdedViewKeepsItsLargestBuildings() {
+        twin.describe(List.of(
+                building("shed", 113.1, 0.001),
+                building("house", 113.2, 0.002),
+                building("on-the-edge", 113.499, 0.003),
+                building("elsewhere", 114, 0.004),
+                CityEntity.of(CityVocabulary.BUILDING, "nowhere")));
+
+        assertThat(snapshot(NOW).largestBuildings(new Envelope(113, 113.5, 27, 29), 2))
+                .map(feature -> feature.entity().name("en"))
+                .containsExactly("on-the-edge", "house");
+    }
+
+    @Test
+    void roadJoinsTheTrafficLayerWithItsFirstDetector() {
+        twin.describe(List.of(ROAD.withLocation(GEOMETRY.createPoint(new Coordinate(113, 28)))));
+        assertThat(snapshot(NOW).layerData(MapLayer.BASE).features()).hasSize(1);
+        assertThat(snapshot(NOW).layerData(MapLayer.TRAFFIC).features()).isEmpty();
+
+        twin.describe(List.of(
+                device(CityVocabulary.DETECTOR, "d").withRelationship(CityVocabulary.OBSERVES, List.of(ROAD.id()))));
+
+        assertThat(snapshot(NOW).layerData(MapLayer.TRAFFIC).features())
+                .map(MapFeature::id)
+                .contains(ROAD.id());
+    }
+
+    @Test
+    void outlineEnclosesTheBuildings() {
+        assertThat(snapshot(NOW).layerData(MapLayer.BASE).outline()).isEmpty();
+
+        twin.describe(List.of(building("west", 113, 0.25), building("east", 114, 0.25)));
+
+        assertThat(snapshot(NOW).layerData(MapLayer.BASE).outline())
+                .map(Coordinate::getX)
+                .containsOnly(113.0, 114.25);
+    }
+
+    @Test
     void cachedSurveyStillRequiresPermission() {
         snapshots.get(Actor.TWIN, Optional.empty());
         Actor citizen = new Actor("p-1", "public", Set.of(Actor.Role.APPLICANT), Set.of());
@@ -183,6 +223,11 @@ class CityMapSnapshotTest {
 
         assertThat(GeoJsonBuilder.geometry(clockwise).get("coordinates"))
                 .hasToString("[[[0.0, 0.0], [1.0, 0.0], [0.0, 1.234568], [0.0, 0.0]]]");
+    }
+
+    private static CityEntity building(String name, double west, double degrees) {
+        return CityEntity.of(CityVocabulary.BUILDING, name)
+                .withLocation(GEOMETRY.toGeometry(new Envelope(west, west + degrees, 28, 28 + degrees)));
     }
 
     private static CityEntity device(String type, String name) {
