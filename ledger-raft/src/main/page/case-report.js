@@ -27,12 +27,14 @@ export class CaseReport {
     this.words = new ValueFormatter(report, this.titles);
   }
 
-  /** Returns each record with its index and its transitions for this case. */
+  /** Returns each record with its index, and its transitions and values for this case. */
   records() {
     return this.found.steps.map(({ receipt }) => {
       const record = membersOf(receipt);
-      const transitions = (record.transitions ?? []).filter((each) => (each.case ?? record.case) === this.found.subject);
-      return { transitions, time: record.time, org: record.actor?.org, index: receipt.index };
+      const isOwn = (each) => (each.case ?? record.case) === this.found.subject;
+      const transitions = (record.transitions ?? []).filter(isOwn);
+      const values = receipt.values.filter((value) => isOwn(record.transitions[value.transition]));
+      return { receipt, transitions, values, time: record.time, org: record.actor?.org, index: receipt.index };
     });
   }
 
@@ -50,7 +52,7 @@ export class CaseReport {
 
   heading() {
     const { say, found } = this;
-    const record = caseMembersOf(found.steps[0].receipt);
+    const record = caseMembersOf(found.steps[0].receipt, found.subject);
     // a superseded status is replaced by the current one
     const status = found.status ?? this.transitions().findLast((each) => each.type === 'status')?.facts?.status;
     return facts([
@@ -65,14 +67,14 @@ export class CaseReport {
     const { say } = this;
     const shown = new Map();
     const withheld = new Set();
-    for (const { receipt } of this.found.steps) {
-      for (const opened of receipt.values) {
+    for (const { receipt, transitions, values } of this.records()) {
+      for (const opened of values) {
         const { name, value, personal } = opened;
         if (!this.titles.field(name)) continue;
         if (value === undefined || (isCommitment(value) && !personal)) withheld.add(name);
         else shown.set(name, this.words.opened(opened));
       }
-      for (const { kind, name, value } of publicFacts(receipt)) {
+      for (const { kind, name, value } of publicFacts(receipt, transitions)) {
         if (kind === 'field' && this.titles.field(name)) shown.set(name, this.words.stated(name, value));
       }
     }

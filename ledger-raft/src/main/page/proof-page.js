@@ -54,13 +54,14 @@ export function parseCase(block) {
       return undefined;
     }
     if ((v !== 2 && v !== 3) || !isText(zone) || !ZONE.test(zone)) return undefined;
+    if (data.case !== undefined && !isText(data.case)) return undefined;
     if (v === 3 ? !isHistory(history) : history !== undefined) return undefined;
     if (!Object.entries(Object(files)).flat().every(isText)) return undefined;
     if (!/^https?:\/\/[^\s"<>\\^`{|}]{1,200}$/.test(address)) return undefined;
     const named = Object.keys(files).sort().map((name) => [name, files[name]]);
     // serialised manually, because JavaScript objects put integer-like keys first
     const written = named.map((file) => file.map((each) => JSON.stringify(each)).join(':')).join(',');
-    const [before, after] = [{ address, deployment }, { history, key, receipts, v, zone }].map((each) => JSON.stringify(each));
+    const [before, after] = [{ address, case: data.case, deployment }, { history, key, receipts, v, zone }].map((each) => JSON.stringify(each));
     const canonical = `${before.slice(0, -1)},"files":{${written}},${after.slice(1)}`;
     return canonical === text ? data : undefined;
   } catch {
@@ -82,11 +83,11 @@ export async function verifyCase(block, given) {
     }
     steps.push(found);
   }
-  const subject = oneCase(steps);
+  const subject = oneCase(steps, data.case);
   if (!subject) return altered('RECORDS');
   const logKey = data.key.startsWith('log ') ? data.key.split(/[ \n]/)[1] : data.key;
   if (!(await isSigner(logKey, steps[0]))) return altered('KEY');
-  const model = await modelOf(data, steps, trust);
+  const model = await modelOf(data, steps, subject, trust);
   if (model.verdict) return model;
   const asOf = steps.map((step) => step.receipt.checkpoint.time).reduce((a, b) => (Date.parse(a) < Date.parse(b) ? a : b));
   const { receipt } = lastStated(steps, subject);
@@ -104,26 +105,23 @@ async function isSigner(text, { key, receipt }) {
 }
 
 /** Returns the case's pseudonym if all records belong to the case, are in order and come from one log. */
-function oneCase(steps) {
-  const { case: subject } = caseMembersOf(steps[0].receipt);
-  const concerns = ({ receipt }) => {
-    const { case: own, transitions } = membersOf(receipt);
-    return own === subject || (Array.isArray(transitions) && transitions.some((each) => each?.case === subject));
-  };
+function oneCase(steps, named) {
+  const { case: subject } = caseMembersOf(steps[0].receipt, named);
+  const concerns = ({ receipt }) => caseMembersOf(receipt, subject).case === subject;
   const ordered = steps.every((step, i) => i === 0 || step.receipt.index > steps[i - 1].receipt.index);
   const together = steps.every((step) => ofOneLog(step, steps[0]));
   return isText(subject) && ordered && together && steps.every(concerns) ? subject : undefined;
 }
 
 /** Files must be those that were deployed, in the same log, together with the model of the case's first record. */
-async function modelOf(data, steps, trust) {
+async function modelOf(data, steps, subject, trust) {
   const names = Object.keys(data.files).sort();
   if (data.deployment === '') return names.length === 0 ? {} : altered('FILE', names[0]);
   const deployment = await verify(bytesOf(data.deployment), trust);
   if (deployment.verdict !== 'valid') return { ...deployment, place: 0 };
   const { kind, transitions } = membersOf(deployment.receipt);
   const deployed = (Array.isArray(transitions) ? transitions : []).filter((each) => each?.type === 'deployed');
-  const { model } = caseMembersOf(steps[0].receipt);
+  const { model } = caseMembersOf(steps[0].receipt, subject);
   const known = ofOneLog(deployment, steps[0]) && kind === 'deployment' && isText(model);
   if (!known || !deployed.some((each) => each.model === model)) return altered('MODEL');
   for (const name of names) {

@@ -6,9 +6,11 @@ import { membersOf } from './receipt.js';
 const isObject = (value) =>
   value !== null && typeof value === 'object' && !Array.isArray(value) && !(value instanceof JsonNumber);
 
-/** @returns {{kind: 'field'|'inputs'|'outputs'|'rules'|'status'|'deadline', name: string, value: any}[]} */
-export function publicFacts(receipt) {
-  const { transitions } = membersOf(receipt);
+/**
+ * @param transitions those of the record to read; by default all
+ * @returns {{kind: 'field'|'inputs'|'outputs'|'rules'|'status'|'deadline', name: string, value: any}[]}
+ */
+export function publicFacts(receipt, transitions = membersOf(receipt).transitions) {
   const all = (Array.isArray(transitions) ? transitions : []).filter(isObject).flatMap((each) => [
     ...named(KINDS[each.type] ?? 'field', each.facts),
     ...(isObject(each.decision) ? decided(each.decision) : []),

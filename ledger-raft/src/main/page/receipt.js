@@ -125,11 +125,17 @@ export function membersOf(receipt) {
   return parseObject(receipt.record) ?? {};
 }
 
-/** Returns the members of the record if it names a case, or else those of its first transition that does. */
-export function caseMembersOf(receipt) {
+/**
+ * Returns the header or first transition of a record that names a case, preferring one that also names its model.
+ *
+ * @param {string} [subject] the case's pseudonym; by default, the first in the record
+ */
+export function caseMembersOf(receipt, subject) {
   const record = membersOf(receipt);
   const transitions = Array.isArray(record.transitions) ? record.transitions : [];
-  return [record, ...transitions].find((each) => typeof each?.case === 'string') ?? {};
+  const named = [record, ...transitions].filter((each) => typeof each?.case === 'string');
+  const own = named.filter((each) => each.case === (subject ?? named[0].case));
+  return own.find((each) => typeof each.model === 'string') ?? own[0] ?? {};
 }
 
 /**

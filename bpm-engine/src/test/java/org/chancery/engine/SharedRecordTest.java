@@ -9,11 +9,14 @@ import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.audit.CaseProofPage;
+import org.chancery.audit.CaseProofVerifier;
+import org.chancery.audit.CaseVerdict;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -63,6 +66,11 @@ class SharedRecordTest {
                   <conditionExpression xsi:type="tFormalExpression" language="feel">claim &gt; 1000</conditionExpression></sequenceFlow>
                 <sequenceFlow id="small" sourceRef="large" targetRef="done"/>
                 <endEvent id="done"/>
+              </process>
+              <process id="minutes" name="Minutes" isExecutable="true">
+                <startEvent id="heard"><signalEventDefinition signalRef="opened"/></startEvent>
+                <sequenceFlow id="f7" sourceRef="heard" targetRef="filed"/>
+                <endEvent id="filed"/>
               </process>
             </definitions>""";
 
@@ -171,6 +179,20 @@ class SharedRecordTest {
                 .orElseThrow();
         assertThat(values(receipt)).isNotEmpty();
         assertThat(disclosedValues(values(receipt))).isEmpty();
+    }
+
+    @Test
+    void caseThatASignalOpenedHasItsOwnProofPage() {
+        CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(LEDGER.logKey())));
+
+        assertThat(engine.cases().list(AUDITOR, "", 0, 10))
+                .map(summary -> engine.cases()
+                        .proofPage(AUDITOR, summary.number())
+                        .html("https://a.example/verify", LEDGER.logKey().text(), ZoneOffset.UTC))
+                .map(page -> verifier.verify(page.getBytes(StandardCharsets.UTF_8)))
+                .map(verdict -> ((CaseVerdict.ValidCase) verdict).subject())
+                .hasSize(4)
+                .doesNotHaveDuplicates();
     }
 
     @Test

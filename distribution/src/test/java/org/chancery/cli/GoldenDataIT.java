@@ -97,6 +97,7 @@ class GoldenDataIT {
                 temp.resolve("subject-keys"),
                 "--data",
                 temp.resolve("data")));
+        assertSucceeds(release.run("audit", "--data", temp.resolve("data")));
     }
 
     @ParameterizedTest
@@ -118,18 +119,15 @@ class GoldenDataIT {
         String key = application.getBean(LedgerNode.class).verifierKey();
         CaseProofVerifier verifier = new CaseProofVerifier(new ReceiptVerifier(List.of(VerifierKey.parse(key))));
         assertThat(cases.list(auditor, "", 0, CaseService.MAX_RESULTS))
+                .map(summary ->
+                        cases.proofPage(auditor, summary.number()).html("http://localhost/verify", key, ZoneOffset.UTC))
+                .map(page -> verifier.verify(page.getBytes(StandardCharsets.UTF_8)))
+                .hasOnlyElementsOfType(CaseVerdict.ValidCase.class)
+                .flatMap(verdict ->
+                        ((CaseVerdict.ValidCase) verdict).records().getFirst().values())
+                .filteredOn(value -> value.name().equals("companyName"))
                 .isNotEmpty()
-                .allSatisfy(summary -> {
-                    String page = cases.proofPage(auditor, summary.number())
-                            .html("http://localhost/verify", key, ZoneOffset.UTC);
-                    assertThat(verifier.verify(page.getBytes(StandardCharsets.UTF_8)))
-                            .isInstanceOfSatisfying(
-                                    CaseVerdict.ValidCase.class,
-                                    valid -> assertThat(
-                                                    valid.records().getFirst().values())
-                                            .filteredOn(value -> value.name().equals("companyName"))
-                                            .allMatch(value -> value.opened().isPresent()));
-                });
+                .allMatch(value -> value.opened().isPresent());
     }
 
     /** The response may have gained members. */

@@ -14,11 +14,13 @@ import org.chancery.ledger.verify.MalformedTextException;
  * A self-contained HTML proof of a case. It embeds the receipts, the files that name the case's elements and fields,
  * and a script that verifies everything offline in any browser.
  *
+ * @param subject the case's pseudonym, since its records may also concern other cases
  * @param receipts receipts of the case's records in log order, with their values disclosed or withheld
  * @param deployment receipt of the record that deployed the model; empty if there are no files
  * @param files files of that deployment by name
  */
-public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment, Map<String, String> files) {
+public record CaseProofPage(
+        Optional<String> subject, List<Receipt> receipts, Optional<Receipt> deployment, Map<String, String> files) {
 
     /** The content of {@code log.keys} before any key change. */
     public static final String EMPTY_HISTORY = KeyHistory.NONE.text();
@@ -26,6 +28,11 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
     public CaseProofPage {
         receipts = List.copyOf(receipts);
         files = Map.copyOf(files);
+    }
+
+    /** Creates a page about the first case that the first record names. */
+    public CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment, Map<String, String> files) {
+        this(Optional.empty(), receipts, deployment, files);
     }
 
     /**
@@ -51,7 +58,8 @@ public record CaseProofPage(List<Receipt> receipts, Optional<Receipt> deployment
         String deployed = deployment.map(Receipt::text).orElse("");
         try {
             KeyHistory keys = KeyHistory.parse(history);
-            return new ProofPageData(url, policy, texts, deployed, new TreeMap<>(files), keys, zone.getId()).render();
+            return new ProofPageData(url, subject, policy, texts, deployed, new TreeMap<>(files), keys, zone.getId())
+                    .render();
         } catch (MalformedTextException e) {
             throw new LedgerException.Unavailable(
                     "log.keys is damaged (line " + e.line() + "): restore it or move it away", e);

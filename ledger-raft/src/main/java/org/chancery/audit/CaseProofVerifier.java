@@ -78,7 +78,8 @@ public final class CaseProofVerifier {
         if (records.isEmpty()) {
             throw new MalformedTextException(1, FormatError.NOT_A_PAGE);
         }
-        Optional<String> subject = commonCase(records);
+        Optional<String> subject =
+                page.subject().or(() -> firstCase(records.getFirst())).filter(name -> isHistoryOf(name, records));
         if (subject.isEmpty()) {
             return new ReceiptVerdict.Altered(ReceiptVerdict.Part.RECORDS);
         }
@@ -89,48 +90,49 @@ public final class CaseProofVerifier {
                 .map(ReceiptVerdict.Valid::asOf)
                 .min(Instant::compareTo)
                 .orElseThrow();
-        return checkModel(page, records.getFirst())
+        return checkModel(page, records.getFirst(), subject.get())
                 .orElseGet(() -> new CaseVerdict.ValidCase(
                         asOf, records.getFirst().origin(), subject.get(), records, page.address()));
     }
 
-    /** Returns the case's pseudonym if all records concern it, are in order and belong to one log. */
-    private static Optional<String> commonCase(List<ReceiptVerdict.Valid> records) {
-        ReceiptVerdict.Valid first = records.getFirst();
-        if (!(caseMembers(first).get("case") instanceof String subject)) {
-            return Optional.empty();
-        }
-        for (int i = 1; i < records.size(); i++) {
-            ReceiptVerdict.Valid next = records.get(i);
-            if (next.index() <= records.get(i - 1).index()
-                    || !next.origin().equals(first.origin())
-                    || !concerns(next, subject)) {
-                return Optional.empty();
+    /** Returns whether all records concern the case, are in order and belong to one log. */
+    private static boolean isHistoryOf(String subject, List<ReceiptVerdict.Valid> records) {
+        long previous = -1;
+        for (ReceiptVerdict.Valid next : records) {
+            if (next.index() <= previous
+                    || !next.origin().equals(records.getFirst().origin())
+                    || headerAndTransitions(next).noneMatch(members -> subject.equals(members.get("case")))) {
+                return false;
             }
+            previous = next.index();
         }
-        return Optional.of(subject);
+        return true;
     }
 
-    /** Returns the members of the record if it names a case, or else those of its first transition that does. */
-    private static Map<?, ?> caseMembers(ReceiptVerdict.Valid record) {
+    private static Optional<String> firstCase(ReceiptVerdict.Valid record) {
+        return firstText(headerAndTransitions(record), "case");
+    }
+
+    private static Optional<String> modelOf(ReceiptVerdict.Valid record, String subject) {
+        return firstText(headerAndTransitions(record).filter(members -> subject.equals(members.get("case"))), "model");
+    }
+
+    private static Optional<String> firstText(Stream<Map<?, ?>> objects, String name) {
+        return objects.map(members -> members.get(name))
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .findFirst();
+    }
+
+    private static Stream<Map<?, ?>> headerAndTransitions(ReceiptVerdict.Valid record) {
         Map<String, Object> fields = fields(record);
         return Stream.concat(Stream.of(fields), transitions(fields).stream())
                 .filter(Map.class::isInstance)
-                .<Map<?, ?>>map(Map.class::cast)
-                .filter(members -> members.get("case") instanceof String)
-                .findFirst()
-                .orElse(Map.of());
-    }
-
-    private static boolean concerns(ReceiptVerdict.Valid record, String subject) {
-        Map<String, Object> fields = fields(record);
-        return subject.equals(fields.get("case"))
-                || transitions(fields).stream()
-                        .anyMatch(each -> each instanceof Map<?, ?> map && subject.equals(map.get("case")));
+                .<Map<?, ?>>map(Map.class::cast);
     }
 
     /** Files must be those that were deployed, in the same log, together with the model of the case's first record. */
-    private Optional<ReceiptVerdict> checkModel(ProofPageData page, ReceiptVerdict.Valid first) {
+    private Optional<ReceiptVerdict> checkModel(ProofPageData page, ReceiptVerdict.Valid first, String subject) {
         if (page.deployment().isEmpty()) {
             return page.files().isEmpty()
                     ? Optional.empty()
@@ -147,10 +149,11 @@ public final class CaseProofVerifier {
                 .<Map<?, ?>>map(Map.class::cast)
                 .filter(each -> "deployed".equals(each.get("type")))
                 .toList();
+        Optional<String> model = modelOf(first, subject);
         if (!deployment.origin().equals(first.origin())
                 || !"deployment".equals(fields.get("kind"))
-                || !(caseMembers(first).get("model") instanceof String model)
-                || deployed.stream().noneMatch(each -> model.equals(each.get("model")))) {
+                || model.isEmpty()
+                || deployed.stream().noneMatch(each -> model.get().equals(each.get("model")))) {
             return Optional.of(new ReceiptVerdict.Altered(ReceiptVerdict.Part.MODEL));
         }
         return page.files().entrySet().stream()

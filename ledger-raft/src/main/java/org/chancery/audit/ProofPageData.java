@@ -25,6 +25,7 @@ import org.chancery.ledger.verify.StrictJson;
  * for each program version.
  *
  * @param address URL of the issuer's {@code /verify}; not part of any proof
+ * @param subject the case's pseudonym; if empty, the first case that the first record names
  * @param key the log's witness policy, or only its verifier key; trusted only by the page's own script
  * @param receipts receipt texts of the case's records, in log order
  * @param deployment receipt of the record that deployed the model; empty if the page has no files
@@ -34,6 +35,7 @@ import org.chancery.ledger.verify.StrictJson;
  */
 public record ProofPageData(
         String address,
+        Optional<String> subject,
         String key,
         List<String> receipts,
         String deployment,
@@ -118,7 +120,8 @@ public record ProofPageData(
             List<String> texts = receipts.stream().map(String.class::cast).toList();
             KeyHistory keys =
                     new KeyHistory(history.stream().map(String.class::cast).toList());
-            return Optional.of(new ProofPageData(url, key, texts, deployment, files, keys, zone));
+            Optional<String> subject = fields.get("case") instanceof String name ? Optional.of(name) : Optional.empty();
+            return Optional.of(new ProofPageData(url, subject, key, texts, deployment, files, keys, zone));
         }
         return Optional.empty();
     }
@@ -128,7 +131,10 @@ public record ProofPageData(
                 .map(file -> StrictJson.quote(file.getKey()) + ":" + StrictJson.quote(file.getValue()))
                 .collect(Collectors.joining(","));
         String historyJson = history.receipts().isEmpty() ? "" : ",\"history\":" + toJsonArray(history.receipts());
-        return "{\"address\":" + StrictJson.quote(address) + ",\"deployment\":" + StrictJson.quote(deployment)
+        String caseJson =
+                subject.map(name -> ",\"case\":" + StrictJson.quote(name)).orElse("");
+        return "{\"address\":" + StrictJson.quote(address) + caseJson + ",\"deployment\":"
+                + StrictJson.quote(deployment)
                 + ",\"files\":{" + named + "}" + historyJson + ",\"key\":" + StrictJson.quote(key) + ",\"receipts\":"
                 + toJsonArray(receipts) + ",\"v\":" + version()
                 + ",\"zone\":" + StrictJson.quote(zone) + "}";

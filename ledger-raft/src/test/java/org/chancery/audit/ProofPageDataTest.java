@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.chancery.ledger.TreeHead;
@@ -48,7 +49,14 @@ class ProofPageDataTest {
         String receipt = new String(log.receipt(2), StandardCharsets.UTF_8);
         String key = log.key.verifierKey().text();
         return new ProofPageData(
-                "https://a.example/verify", key, List.of(receipt), "", new TreeMap<>(), KeyHistory.NONE, zone);
+                "https://a.example/verify",
+                Optional.empty(),
+                key,
+                List.of(receipt),
+                "",
+                new TreeMap<>(),
+                KeyHistory.NONE,
+                zone);
     }
 
     private static byte[] toBytes(ProofPageData page) {
@@ -140,6 +148,7 @@ class ProofPageDataTest {
         String receipt = text(log.receipt(2, key.sign(log.store.head(), ReceiptFixture.SIGNED)));
         return new ProofPageData(
                 "https://a.example/verify",
+                Optional.empty(),
                 key.verifierKey().text(),
                 List.of(receipt),
                 "",

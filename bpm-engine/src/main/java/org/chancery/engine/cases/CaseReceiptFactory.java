@@ -87,12 +87,14 @@ final class CaseReceiptFactory {
                                 : value.withheld()))
                 .toList();
         OptionalLong deployed = deployments.find(files.version(definitionId), files.deployedAt(definitionId));
+        Optional<String> subject = Optional.of(RecordDigests.pseudonym(caseSalt, caseEntity.number()));
         return deployed.isPresent()
                 ? new CaseProofPage(
+                        subject,
                         receipts,
                         Optional.of(ledger.receipt(deployed.getAsLong())),
                         files.displayResources(definitionId))
-                : new CaseProofPage(receipts, Optional.empty(), Map.of());
+                : new CaseProofPage(subject, receipts, Optional.empty(), Map.of());
     }
 
     /** Returns a receipt without values for the latest of these records that may contain the case's status. */

@@ -114,8 +114,7 @@ public final class LedgerRecordFactory {
         members.putAll(transitions.commonMembers());
         // A step that signals other cases is still its actor's step in the first case.
         byte[] actorSalt = compacted.stream()
-                .limit(1)
-                .flatMap(first -> first.root().stream())
+                .flatMap(transition -> transition.root().stream())
                 .map(root -> cases.get(root).salt())
                 .findFirst()
                 .orElse(seed);

@@ -306,7 +306,10 @@ public record CaseCertificateNote(
                 .isPresent();
     }
 
-    /** Returns whether the entry's public part concerns this case as a whole, and thus no other. */
+    /**
+     * Returns whether the entry's public part concerns this case as a whole, and thus no other. That is false if it also
+     * has an event without a case: a witness may leave that event unchecked, and still certify the case.
+     */
     public boolean isOnlyAbout(byte[] entry) {
         return parseRecord(entry)
                 .filter(record -> caseName.equals(record.get("case")))

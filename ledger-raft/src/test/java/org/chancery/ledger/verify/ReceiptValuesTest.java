@@ -331,7 +331,14 @@ class ReceiptValuesTest {
                 .toList();
         String key = log.key.verifierKey().text();
         return new ProofPageData(
-                        "https://a.example/verify", key, texts, "", new TreeMap<>(), KeyHistory.NONE, "Asia/Shanghai")
+                        "https://a.example/verify",
+                        Optional.empty(),
+                        key,
+                        texts,
+                        "",
+                        new TreeMap<>(),
+                        KeyHistory.NONE,
+                        "Asia/Shanghai")
                 .render();
     }
 

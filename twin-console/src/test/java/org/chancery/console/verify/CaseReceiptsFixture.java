@@ -128,6 +128,27 @@ final class CaseReceiptsFixture implements AutoCloseable {
         }
     }
 
+    /** Returns the page of the case {@code own}, whose only record also has the capital of two other cases. */
+    String htmlOfSharedRecord(Path directory) {
+        String record = """
+        {"kind":"business","time":"2026-11-24T01:00:00Z","transitions":[\
+        {"case":"before","facts":{"capital":111},"model":"other","process":"other","type":"passed"},\
+        {"case":"own","type":"entered"},\
+        {"case":"own","facts":{"capital":222},"model":"%s","process":"est","type":"started"},\
+        {"case":"after","facts":{"capital":333},"type":"passed"}],"v":2}""".formatted(hash(MODEL));
+        try (LogStore log = LogStore.open(directory.resolve("shared"))) {
+            log.append(new UUID(9, 0), 3, 0, utf8(deployment(FILES)), new byte[] {1});
+            log.append(new UUID(9, 1), 3, 1, utf8(record), new byte[] {1});
+            Checkpoint newest = signers.checkpoint(log.head());
+            return new CaseProofPage(
+                            Optional.of("own"),
+                            List.of(ReceiptFactory.of(log, 1, newest)),
+                            Optional.of(ReceiptFactory.of(log, 0, newest)),
+                            FILES)
+                    .html(ADDRESS, signers.policy(), ZONE);
+        }
+    }
+
     /** A genuine checkpoint of an older, smaller log. */
     Checkpoint olderCheckpoint(long size) {
         return signers.checkpoint(new TreeHead(size, store.root(size)));

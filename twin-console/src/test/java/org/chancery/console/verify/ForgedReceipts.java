@@ -302,6 +302,11 @@ final class ForgedReceipts {
                 base,
                 new CaseProofPage(List.of(receipts.get(0), genuine.other), page.deployment(), page.files()),
                 key);
+        addPage(
+                "the name of another case",
+                base,
+                new CaseProofPage(Optional.of("other"), receipts, page.deployment(), page.files()),
+                key);
         addPage("no records", base, new CaseProofPage(List.of(), page.deployment(), page.files()), key);
         for (int i = 0; i < 3; i++) {
             List<Receipt> closed = new ArrayList<>(receipts);

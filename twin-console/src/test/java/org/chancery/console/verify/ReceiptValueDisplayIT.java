@@ -174,6 +174,19 @@ class ReceiptValueDisplayIT {
     }
 
     @Test
+    void pageShowsOnlyItsOwnCaseOfASharedRecord() throws Exception {
+        try (Page page = browser.newPage("en", BROWSER_ZONE)) {
+            page.navigate(writeFile("shared.html", genuine.htmlOfSharedRecord(directory))
+                    .toUri()
+                    .toString());
+
+            assertThat(page.locator("dt:text-is('Capital') + dd").first().innerText())
+                    .isEqualTo("222");
+            assertThat(pageText(page)).contains("Valid as of");
+        }
+    }
+
+    @Test
     void pageWithOneBadRecordSaysWhichOne() throws Exception {
         List<Receipt> receipts = new ArrayList<>(genuine.receipts);
         receipts.set(1, new Receipt(0, receipts.get(1).text().replace("资料不全", "资料齐全")));
