@@ -100,10 +100,13 @@ export class CityMap {
   }
 
   #at({ x, y }) {
-    const near = 5 * scale();
-    const found = this.map.queryRenderedFeatures([[x - near, y - near], [x + near, y + near]], { layers: POINTED });
     const rank = ({ layer, properties }) => POINTED.indexOf(properties.type === 'District' ? 'districts' : layer.id);
-    return found.sort((one, other) => rank(one) - rank(other))[0];
+    const within = (near, ids) =>
+      this.map.queryRenderedFeatures([[x - near, y - near], [x + near, y + near]], { layers: ids }).sort((one, other) => rank(one) - rank(other))[0];
+    const found = within(5 * scale(), POINTED);
+    if (found?.properties.type !== 'Road') return found;
+    // both directions are within reach, so the nearer one wins
+    return [0.1, 1.5, 3].map((near) => within(near * scale(), ['lines', 'roads'])).find(Boolean) ?? found;
   }
 
   /** Applies the current theme's colours and sizes. */

@@ -36,9 +36,21 @@ public record RoadRouter(CityState city) {
         List<CityEntity> back = ahead.contains(via)
                 ? List.of()
                 : search(via, road -> ahead.contains(road.id()) && !away.contains(road));
-        return away.isEmpty() || back.isEmpty()
-                ? List.of()
-                : Stream.concat(away.stream(), back.stream().skip(1)).toList();
+        List<CityEntity> route =
+                Stream.concat(away.stream(), back.stream().skip(1)).toList();
+        return away.isEmpty() || back.isEmpty() || hasLoop(route) ? List.of() : route;
+    }
+
+    /** Returns whether a route enters a road that it has already used, or could have turned into earlier. */
+    private static boolean hasLoop(List<CityEntity> route) {
+        Set<String> passed = new HashSet<>(Set.of(route.getFirst().id()));
+        for (int i = 1; i < route.size(); i++) {
+            if (passed.contains(route.get(i).id())) {
+                return true;
+            }
+            passed.addAll(route.get(i - 1).links(CityVocabulary.NEXT_ROADS));
+        }
+        return false;
     }
 
     private Set<String> findRoadsAhead(String start, List<String> corridor) {

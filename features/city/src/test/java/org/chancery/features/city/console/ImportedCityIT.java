@@ -44,6 +44,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.UserAccount;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.city.api.DeviceService;
+import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DigitalTwin;
@@ -61,6 +62,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.locationtech.jts.geom.Coordinate;
 
 /** Sets up an empty city as the how-to guides describe: map, devices, corridor, gateway and rota. */
 @Requires(Tool.CHROMIUM)
@@ -194,6 +196,7 @@ class ImportedCityIT {
     private void drawCorridor(Page page) {
         page.navigate("city?entity=urn:ngsi-ld:Road:osm-w20-1");
         assertThat(page.locator("city-stage")).hasAttribute("data-state", "drawn");
+        selectEachDirection(page);
         page.getByText("Start a corridor here").press("Enter");
         assertThat(page.locator(".city-panel")).containsText("Now select the last road");
         page.locator(".city-panel a[href*='osm-w21-2']").press("Enter");
@@ -208,6 +211,27 @@ class ImportedCityIT {
         assertThat(page.locator(".city-panel")).containsText("The weather was saved");
         assertThat(city().entity(DETECTOR).orElseThrow().value(CityVocabulary.ENTRY))
                 .contains(true);
+    }
+
+    /** Clicks just left, then just right of the selected road's centre line. */
+    private void selectEachDirection(Page page) {
+        Coordinate[] line = city().entity("urn:ngsi-ld:Road:osm-w20-1")
+                .flatMap(CityEntity::location)
+                .orElseThrow()
+                .getCoordinates();
+        for (int side : List.of(-1, 1)) {
+            List<?> at = (List<?>) page.evaluate("""
+        ([side, ...ends]) => {
+          const { map } = document.querySelector('city-stage').city;
+          const [from, to] = [ends.slice(0, 2), ends.slice(2)].map((end) => map.project(end));
+          const along = to.sub(from);
+          const { x, y } = from.add(along.mult(0.3)).add(along.unit().perp().mult(3 * side));
+          const { left, top } = map.getCanvas().getBoundingClientRect();
+          return [left + x, top + y];
+        }""", List.of(side, line[0].x, line[0].y, line[1].x, line[1].y));
+            page.mouse().click(((Number) at.get(0)).doubleValue(), ((Number) at.get(1)).doubleValue());
+            assertThat(page.locator(".city-panel")).containsText(side < 0 ? "heads west" : "heads east");
+        }
     }
 
     private void reportThroughGateway(Page page) throws Exception {

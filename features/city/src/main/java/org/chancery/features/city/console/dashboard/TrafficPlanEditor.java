@@ -20,7 +20,9 @@ import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.RoadRouter;
+import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.geom.LineString;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -62,8 +64,30 @@ record TrafficPlanEditor(CityContext context, CityViewModel view, CityEntity sel
         return entity.type().equals(CityVocabulary.SIGN);
     }
 
-    /** Returns the link that starts drawing, or says what to do next. */
+    /** Says which direction of a road is selected, and what to do next. */
     Div guide() {
+        Div guide = nextStep();
+        if (selected.type().equals(CityVocabulary.ROAD)
+                && selected.location().orElse(null) instanceof LineString line
+                && !line.isEmpty()
+                && !line.isClosed()) {
+            guide.addComponentAsFirst(new Paragraph(view.t("city.draw.heading." + heading(line))));
+        }
+        return guide;
+    }
+
+    private static String heading(LineString road) {
+        Coordinate from = road.getStartPoint().getCoordinate();
+        Coordinate to = road.getEndPoint().getCoordinate();
+        double east = (to.x - from.x) * Math.cos(Math.toRadians(from.y));
+        double north = to.y - from.y;
+        if (Math.abs(east) > Math.abs(north)) {
+            return east > 0 ? "east" : "west";
+        }
+        return north > 0 ? "north" : "south";
+    }
+
+    private Div nextStep() {
         Optional<CityEntity> from = start(view);
         String kind = isSign(from.orElse(selected)) ? "diversion" : "corridor";
         if (from.isEmpty()) {

@@ -86,6 +86,15 @@ class CorridorHandlerTest {
                 .isEmpty();
     }
 
+    @Test
+    void noDiversionUsesARoadTwice() {
+        RoadRouter router = new RoadRouter(state());
+
+        assertThat(state().ofType("Road"))
+                .map(via -> router.findDiversion(entity("Sign:A3B3"), via.id()))
+                .allSatisfy(route -> assertThat(route).map(CityEntity::id).doesNotHaveDuplicates());
+    }
+
     private void addRoute(String from, String to, String expected) {
         city.operator.expect(
                 "POST /corridors {name:'South',from:'urn:ngsi-ld:Road:%s',to:'urn:ngsi-ld:Road:%s'}"
