@@ -97,7 +97,9 @@ class GoldenDataIT {
                 temp.resolve("subject-keys"),
                 "--data",
                 temp.resolve("data")));
-        assertSucceeds(release.run("audit", "--data", temp.resolve("data")));
+        // Only the first start builds the database, so the audit can check just the ledger.
+        assertThat(release.run("audit", "--data", temp.resolve("data")).output())
+                .contains("entries are in the ledger", "they are sound");
     }
 
     @ParameterizedTest

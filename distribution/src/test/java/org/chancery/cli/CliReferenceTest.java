@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.testkit.GeneratedPage;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,9 @@ class CliReferenceTest {
 
     @Test
     void referenceIsCurrent() {
-        describe(CommandRun.cli(Locale.ENGLISH, System.out, System.err).getCommandSpec());
+        describe(ChanceryCommand.create(
+                        new CliTerminal(Locale.ENGLISH, System.out, System.err, Map.of(), Optional::empty))
+                .getCommandSpec());
         GeneratedPage.assertCurrent("docs/reference/cli.md", page.toString());
     }
 
