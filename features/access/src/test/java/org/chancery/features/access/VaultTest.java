@@ -173,6 +173,7 @@ class VaultTest {
 
     @Test
     void invalidItemWritesNothing() {
+        engine.runBackgroundTasks(); // records the state root that is pending from other tests
         long size = ledger.head().size();
         byte[] file = new byte[100];
 
@@ -205,6 +206,7 @@ class VaultTest {
 
     @Test
     void recordsNameNeitherTheOwnerNorTheSection() {
+        engine.runBackgroundTasks(); // records the state root that is pending from other tests
         long size = ledger.head().size();
 
         vaults().grant(owner, newGrant("psychiatry", store("psychiatry", AesGcm.randomBytes(100))));

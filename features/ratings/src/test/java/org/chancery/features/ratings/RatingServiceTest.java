@@ -32,6 +32,7 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.UserTaskService;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
 import org.junit.jupiter.api.AfterAll;
@@ -147,6 +148,7 @@ class RatingServiceTest {
         CaseService.View view = cases.view(AMR_LI, number);
         JsonNode application = new ObjectMapper()
                 .readTree(fixture.ledger.leaf(trail.getFirst().leaf()).publicPart());
+        ((EngineNode) fixture.engine).runBackgroundTasks(); // records the pending state root
         long before = fixture.ledger.head().size();
 
         ratings.rate(applicant, number, Grade.DISSATISFIED, COMMENT, "13900000000");

@@ -26,7 +26,6 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.DecisionResult;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ErasureService;
 import org.chancery.engine.LicenceNodeFixture;
@@ -34,6 +33,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.TwinTopics;
 import org.chancery.engine.conformance.ProcessModelParser;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.features.city.api.CityCaseService.Access;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityCaseService.Effect;
@@ -116,13 +116,13 @@ class CityCaseServiceTest {
             </definitions>""";
 
     private LicenceNodeFixture node;
-    private Engine engine;
+    private EngineNode engine;
     private CityCaseService cityCases;
 
     @BeforeAll
     void start(@TempDir Path directory) {
         node = new LicenceNodeFixture(directory);
-        engine = node.start(node.keys, new ServiceBundle("look", files(BPMN), Map.of()));
+        engine = (EngineNode) node.start(node.keys, new ServiceBundle("look", files(BPMN), Map.of()));
         cityCases = engine.service(CityCaseService.class);
     }
 
@@ -308,6 +308,7 @@ class CityCaseServiceTest {
 
     @Test
     void onlyCityOperatorsOpenCasesAndOnlyExOfficioOnes() {
+        engine.runBackgroundTasks(); // records the state root that is pending from other tests
         long size = node.ledger.head().size();
         Map<String, Object> facts = Map.of("subject", METER);
 
