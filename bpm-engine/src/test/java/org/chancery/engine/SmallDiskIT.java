@@ -13,24 +13,33 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.SmallDisk;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node on its own file system while an unrelated file fills it. Mounting requires root. */
@@ -47,23 +56,16 @@ class SmallDiskIT {
     @TempDir
     private Path disk;
 
-    private boolean mounted;
+    private SmallDisk fileSystem;
 
     @BeforeEach
-    void mount() throws Exception {
-        mounted = run("mount", "-t", "tmpfs", "-o", "size=192m,mode=700", "tmpfs", disk.toString());
-        assertThat(mounted).as("mount a small file system").isTrue();
+    void mount() throws IOException {
+        fileSystem = new SmallDisk(disk, 192);
     }
 
     @AfterEach
-    void unmount() throws Exception {
-        if (mounted) {
-            run("umount", "-l", disk.toString());
-        }
-    }
-
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
+    void unmount() throws IOException {
+        fileSystem.close();
     }
 
     @Test
@@ -105,13 +107,13 @@ class SmallDiskIT {
                         .withDiskSpace(space));
                 Engine engine = start(ledgerNode)) {
             List<String> acknowledged = new ArrayList<>(List.of(submit(engine, "first")));
-            run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M");
+            fileSystem.fill();
             assertThatThrownBy(() -> IntStream.range(0, 500).forEach(i -> acknowledged.add(submit(engine, "key-" + i))))
                     .isInstanceOf(EngineException.class);
             noticed.set(true);
             Thread.sleep(2_000); // an operator takes longer than the node needs to notice
 
-            Files.delete(disk.resolve("filler"));
+            fileSystem.free();
 
             await(engine, EngineAvailability.OPEN);
             acknowledged.add(submit(engine, "last"));
@@ -121,22 +123,67 @@ class SmallDiskIT {
     }
 
     @Test
+    void databaseWriteWaitsUntilTheDiskHasSpace() throws Exception {
+        LicenceNodeFixture node = new LicenceNodeFixture(disk);
+        try (Engine engine = node.start()) {
+            String number = submit(engine, "a");
+            fileSystem.fill();
+            Future<Boolean> flush = startFlush(node);
+            assertThatThrownBy(() -> flush.get(2, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+
+            fileSystem.free();
+
+            flush.get();
+            engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
+            assertMatchesLedger(engine);
+        }
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void nodeStopsWhileADatabaseWriteWaitsAndLosesNothing() throws Exception {
+        LicenceNodeFixture node = new LicenceNodeFixture(disk);
+        String number;
+        try (Engine engine = node.start()) {
+            number = submit(engine, "a");
+            fileSystem.fill();
+            Future<Boolean> flush = startFlush(node);
+            assertThatThrownBy(() -> flush.get(2, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+        }
+        fileSystem.free();
+
+        try (Engine engine = node.start()) {
+            engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
+            assertMatchesLedger(engine);
+        }
+    }
+
+    /** Makes H2 write more than fits into its file's gaps, without changing a row. */
+    private static Future<Boolean> startFlush(LicenceNodeFixture node) {
+        FutureTask<Boolean> flush = new FutureTask<>(() -> {
+            try (Connection connection = DatabaseFixture.connect(node.databaseConfig());
+                    Statement statement = connection.createStatement()) {
+                return statement.execute("set @padding = cast(space(5000000) as clob); checkpoint");
+            }
+        });
+        Thread.ofPlatform().daemon().start(flush);
+        return flush;
+    }
+
+    @Test
     void projectionResumesAfterItsDiskWasFull(@TempDir Path other) throws Exception {
         LicenceNodeFixture node = new LicenceNodeFixture(other);
         EngineConfig config = node.config(LicenceBundles.bundle()).withDataDirectory(disk);
         try (Engine engine = EngineNode.start(config, node.ledger, node.keys)) {
             submit(engine, "a");
             assertThat(engine.cases().list(FOUNDER, "", 0, 10)).hasSize(1);
-            Path filler = disk.resolve("filler");
-            assertThat(run("dd", "if=/dev/zero", "of=" + filler, "bs=1M"))
-                    .as("ends with a full disk")
-                    .isFalse();
+            fileSystem.fill();
 
             submit(engine, "b");
             assertThatThrownBy(() -> engine.cases().list(FOUNDER, "", 0, 10))
                     .isInstanceOf(EngineException.NotCurrent.class);
 
-            Files.delete(filler);
+            fileSystem.free();
             assertThat(engine.cases().list(FOUNDER, "", 0, 10)).hasSize(2);
             assertMatchesLedger(engine);
         }

@@ -177,6 +177,11 @@ public final class H2ConnectionPool extends HikariDataSource {
         return Optional.of(new Versions(schema, tables));
     }
 
+    /** Sets whether a write to a full disk waits for space. By default it fails, which closes the database. */
+    public void setWaitForSpace(boolean wait) {
+        file.setWaitForSpace(wait);
+    }
+
     SavepointScheduler savepoints() {
         return savepoints;
     }
@@ -187,6 +192,7 @@ public final class H2ConnectionPool extends HikariDataSource {
         if (isClosed()) {
             return; // another node may own the files by now
         }
+        setWaitForSpace(false);
         savepoints.close();
         super.close();
         try (file) {

@@ -5,16 +5,24 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import org.chancery.ledger.DiskSpace;
 import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An H2 file system for files with a {@link RollbackJournal}. Public because H2 instantiates it. */
 public final class JournaledPath extends FilePathWrapper {
 
+    private static final Logger LOG = LoggerFactory.getLogger(JournaledPath.class);
+
     private static final String SCHEME = "journaled";
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     /** Static, because H2 passes only a file name when it opens a file. */
     private static final Map<Path, JournaledFile> FILES = new ConcurrentHashMap<>();
@@ -34,6 +42,7 @@ public final class JournaledPath extends FilePathWrapper {
         private volatile FileChannel channel;
 
         private volatile boolean reopened;
+        private volatile boolean waitForSpace;
 
         private JournaledFile(Path file, RollbackJournal journal) {
             this.file = file;
@@ -46,6 +55,26 @@ public final class JournaledPath extends FilePathWrapper {
 
         FileChannel channel() {
             return channel;
+        }
+
+        void setWaitForSpace(boolean waitForSpace) {
+            this.waitForSpace = waitForSpace;
+        }
+
+        private int write(FileChannel target, ByteBuffer bytes, long position) throws IOException {
+            for (boolean logged = false; ; logged = true) {
+                try {
+                    return digests.write(bytes, position, () -> journal.write(target, bytes, position));
+                } catch (IOException e) {
+                    if (!waitForSpace || !DiskSpace.isCauseOf(e)) {
+                        throw e;
+                    }
+                    if (!logged) {
+                        LOG.error("The disk is full. Nothing is lost; writes to {} resume when space is freed", file);
+                    }
+                    LockSupport.parkNanos(RETRY_INTERVAL.toNanos()); // after an interrupt, the next attempt fails
+                }
+            }
         }
 
         /** Returns whether H2 aborted and reopened the file, which may be inconsistent. */
@@ -92,36 +121,33 @@ public final class JournaledPath extends FilePathWrapper {
         }
         journaled.reopened |= journaled.channel != null;
         journaled.channel = file;
-        return new Channel(file, journaled.journal, journaled.digests);
+        return new Channel(file, journaled);
     }
 
     private static final class Channel extends FileBaseDefault {
 
         private final FileChannel file;
-        private final RollbackJournal journal;
+        private final JournaledFile journaled;
 
-        private final BlockDigests digests;
-
-        Channel(FileChannel file, RollbackJournal journal, BlockDigests digests) {
-            this.digests = digests;
+        Channel(FileChannel file, JournaledFile journaled) {
             this.file = file;
-            this.journal = journal;
+            this.journaled = journaled;
         }
 
         @Override
         public int write(ByteBuffer bytes, long position) throws IOException {
-            return digests.write(bytes, position, () -> journal.write(file, bytes, position));
+            return journaled.write(file, bytes, position);
         }
 
         @Override
         protected void implTruncate(long size) throws IOException {
-            journal.truncate(file, size);
-            digests.truncate(size);
+            journaled.journal.truncate(file, size);
+            journaled.digests.truncate(size);
         }
 
         @Override
         public int read(ByteBuffer bytes, long position) throws IOException {
-            return digests.read(file, bytes, position);
+            return journaled.digests.read(file, bytes, position);
         }
 
         @Override

@@ -173,6 +173,7 @@ public final class EngineNode implements Engine {
                     service(RestorationService.class),
                     components.leaderTasks()::trigger);
             archiving = new ArchiveScheduler(config, settings, gate, history, integrity);
+            NodeDatabase.setWaitForSpace(database, true);
         } catch (RuntimeException e) {
             shard.replicas().remove(shard.name());
             recovery.transferLeadership();
@@ -440,6 +441,7 @@ public final class EngineNode implements Engine {
 
     @Override
     public void close() {
+        NodeDatabase.setWaitForSpace(database, false);
         integrity.close();
         recovery.transferLeadership();
         recovery.close(); // close first, or it could start jobs on a closed engine

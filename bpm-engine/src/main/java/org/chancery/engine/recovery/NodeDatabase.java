@@ -106,6 +106,13 @@ public final class NodeDatabase {
         }
     }
 
+    /** Sets whether H2 waits for space on a full disk. A node should wait while it runs, but not to start or stop. */
+    public static void setWaitForSpace(DataSource database, boolean wait) {
+        if (database instanceof H2ConnectionPool h2) {
+            h2.setWaitForSpace(wait);
+        }
+    }
+
     /** Closes the database after its connections are returned. Idempotent. */
     public static void close(HikariDataSource database) {
         if (!database.isClosed()) {

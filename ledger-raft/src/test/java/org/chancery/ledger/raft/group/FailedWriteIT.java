@@ -2,7 +2,6 @@ package org.chancery.ledger.raft.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -10,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.testkit.Requires;
+import org.chancery.testkit.SmallDisk;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
@@ -28,19 +28,20 @@ class FailedWriteIT {
     @ParameterizedTest
     @ValueSource(strings = {SMALL, "voter-2"})
     void othersContinueAndTheVoterReturnsOnceThereIsSpace(String leader, @TempDir Path temp) throws Exception {
-        Path disk = mount(temp);
-        try (LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/failed-write", temp)) {
+        Path disk = Files.createDirectory(temp.resolve(SMALL));
+        try (SmallDisk fileSystem = new SmallDisk(disk, 32);
+                LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/failed-write", temp)) {
             nodes.start(SMALL, "voter-2", "voter-3"); // without a minimum, so nothing warns them
             nodes.ledger(leader).messaging().orElseThrow().setLeaderEligible(true);
             VoterGroupFixture.await(leader + " leads", () -> nodes.leader().equals(leader));
             nodes.append(5);
 
-            run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M");
+            fileSystem.fill();
             for (int i = 0; i < 5; i++) { // larger than the space that Raft has preallocated
                 nodes.append(new LedgerEntry(UUID.randomUUID(), new byte[] {'{', '}'}, new byte[100_000]));
             }
 
-            Files.delete(disk.resolve("filler"));
+            fileSystem.free();
 
             VoterGroupFixture.await(
                     "it has caught up",
@@ -49,15 +50,14 @@ class FailedWriteIT {
             nodes.append(1);
             nodes.awaitEqualHeads();
             assertThat(nodes.get(SMALL).verifyStores()).isEmpty();
-        } finally {
-            run("umount", "-l", disk.toString());
         }
     }
 
     @Test
     void voterThatIsStoppedOnAFullDiskKeepsItsVote(@TempDir Path temp) throws Exception {
-        Path disk = mount(temp);
-        try (LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/failed-vote", temp)) {
+        Path disk = Files.createDirectory(temp.resolve(SMALL));
+        try (SmallDisk fileSystem = new SmallDisk(disk, 32);
+                LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/failed-vote", temp)) {
             nodes.start(SMALL, "voter-2", "voter-3");
             nodes.append(5);
             nodes.awaitEqualHeads();
@@ -68,31 +68,18 @@ class FailedWriteIT {
                         .orElseThrow();
             }
             Files.createLink(disk.resolve("old-vote"), vote); // keeps its block in use
-            run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M");
+            fileSystem.fill();
 
             // Ratis does this when it cannot store a vote.
             Files.move(Files.createFile(disk.resolve("empty")), vote, StandardCopyOption.ATOMIC_MOVE);
             nodes.stop(SMALL);
 
             assertThat(vote).content().contains("term=", "votedFor=");
-            Files.delete(disk.resolve("filler"));
+            fileSystem.free();
             nodes.start(SMALL);
             nodes.stop("voter-3");
             nodes.append(1);
             nodes.awaitEqualHeads();
-        } finally {
-            run("umount", "-l", disk.toString());
         }
-    }
-
-    private static Path mount(Path temp) throws IOException, InterruptedException {
-        Path disk = Files.createDirectory(temp.resolve(SMALL));
-        assertThat(run("mount", "-t", "tmpfs", "-o", "size=32m,mode=700", "tmpfs", disk.toString()))
-                .isZero();
-        return disk;
-    }
-
-    private static int run(String... command) throws IOException, InterruptedException {
-        return new ProcessBuilder(command).start().waitFor();
     }
 }

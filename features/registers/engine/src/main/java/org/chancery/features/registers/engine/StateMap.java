@@ -68,8 +68,9 @@ final class StateMap implements AutoCloseable {
     private final Ledger ledger;
     private final TransactionRunner transactions;
     private final InstantSource clock;
-    private final MVStore file;
-    private final MVMap<String, byte[]> pages;
+    private final Optional<Path> path;
+    private MVStore file;
+    private MVMap<String, byte[]> pages;
 
     /** The number of records that the stored pages cover. */
     private long size;
@@ -78,6 +79,7 @@ final class StateMap implements AutoCloseable {
     private long unchangedUntil;
 
     private boolean rebuilt;
+    private boolean closed;
 
     private record RecordedRoot(long size, String root, UUID record, Instant at) {}
 
@@ -100,9 +102,15 @@ final class StateMap implements AutoCloseable {
         this.ledger = ledger;
         this.transactions = transactions;
         this.clock = clock;
+        this.path = path;
+        openFile();
+    }
+
+    private void openFile() {
         file = path.map(StateMap::openOrReplace).orElseGet(() -> builder().open());
         pages = file.openMap("pages");
         size = ByteBuffer.wrap(pages.getOrDefault(SIZE, new byte[Long.BYTES])).getLong();
+        unchangedUntil = 0;
     }
 
     private static MVStore.Builder builder() {
@@ -160,8 +168,7 @@ final class StateMap implements AutoCloseable {
     /** @return whether there are more records to cover */
     private synchronized boolean recordRoot() {
         Optional<RecordedRoot> recorded = findRoot();
-        if (file.isClosed()
-                || !catchUp(recorded.orElse(new RecordedRoot(0, SparseMerkleMap.EMPTY_ROOT.base64(), null, null)))) {
+        if (closed || !catchUp(recorded.orElse(new RecordedRoot(0, SparseMerkleMap.EMPTY_ROOT.base64(), null, null)))) {
             return false;
         }
         Instant now = clock.instant();
@@ -191,6 +198,10 @@ final class StateMap implements AutoCloseable {
 
     /** Brings the stored pages to a recorded root; false if that needs another call. */
     private boolean catchUp(RecordedRoot target) {
+        if (!closed && (file.isClosed() || file.getPanicException() != null)) { // after a failed write
+            file.closeImmediately();
+            openFile();
+        }
         if (size > target.size()) { // after an abandoned batch or a restore, or while the database is replayed
             clear();
         }
@@ -338,6 +349,7 @@ final class StateMap implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closed = true;
         file.close();
     }
 }
