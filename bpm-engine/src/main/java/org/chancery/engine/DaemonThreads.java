@@ -22,7 +22,13 @@ public final class DaemonThreads {
 
     /** Returns the factory for a pool, whose threads are called {@code name-1}, {@code name-2} and so on. */
     public static ThreadFactory numbered(String name) {
-        return named(name).name(name + "-", 1).factory();
+        ThreadFactory threads = named(name).name(name + "-", 1).factory();
+        return task -> {
+            Thread thread = threads.newThread(task);
+            // A pool can outlive the web server, whose class loader its threads would otherwise inherit.
+            thread.setContextClassLoader(DaemonThreads.class.getClassLoader());
+            return thread;
+        };
     }
 
     /** Creates a scheduler with one thread, which starts with the first task. */

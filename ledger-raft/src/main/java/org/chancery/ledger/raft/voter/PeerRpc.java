@@ -43,9 +43,12 @@ public final class PeerRpc implements ClusterMessaging {
     private static final byte[] NO = {0};
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
 
-    /** Idle threads terminate on their own. */
-    static final Executor EXECUTOR = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("peer-rpc").factory());
+    /** Idle threads terminate on their own. They can outlive the web server, so must not inherit its class loader. */
+    static final Executor EXECUTOR = Executors.newCachedThreadPool(task -> {
+        Thread thread = Thread.ofPlatform().daemon().name("peer-rpc").unstarted(task);
+        thread.setContextClassLoader(PeerRpc.class.getClassLoader());
+        return thread;
+    });
 
     private final VoterSlot slot;
     private final LeadershipVerifier leadership;
