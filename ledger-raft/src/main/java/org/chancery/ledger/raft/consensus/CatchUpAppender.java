@@ -42,6 +42,9 @@ public final class CatchUpAppender extends GrpcLogAppender {
     private final boolean announcesCommits;
     private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
+    /** Whether the last entries were sent without their predecessor, relying on the follower's snapshot index. */
+    private boolean sentWithoutPredecessor;
+
     /** The log's next index when the last attempt found nothing to send. */
     private volatile long idleAtIndex = RaftLog.INVALID_LOG_INDEX;
 
@@ -65,6 +68,9 @@ public final class CatchUpAppender extends GrpcLogAppender {
             if (request != null) { // a follower accepts a commit index only up to the entries that it has
                 announcedCommit =
                         Math.min(request.getLeaderCommit(), getFollower().getMatchIndex() + request.getEntriesCount());
+                if (request.getEntriesCount() > 0) {
+                    sentWithoutPredecessor = !request.hasPreviousLog();
+                }
             }
         }
         idleAtIndex = request == null ? end : RaftLog.INVALID_LOG_INDEX;
@@ -87,6 +93,11 @@ public final class CatchUpAppender extends GrpcLogAppender {
     @Override
     public boolean shouldInstallSnapshot(boolean hasSnapshot) {
         synchronized (indexLock) {
+            if (sentWithoutPredecessor && followerSnapshotEndsAtLogStart()) {
+                // The attempt failed, as it always will if the follower has taken another snapshot. Ask it again.
+                sentWithoutPredecessor = false;
+                rewindTo(getFollower().getNextIndex());
+            }
             return super.shouldInstallSnapshot(hasSnapshot) && !followerSnapshotEndsAtLogStart();
         }
     }

@@ -83,21 +83,26 @@ class VoterCatchUpIT {
     @Test
     void lateHeartbeatRejectionDoesNotStopReplication() throws ReflectiveOperationException {
         try (LocalVoterGroup group = VoterGroupFixture.start(data, 1)) {
-            VoterGroupFixture.appendWithRetry(group.ledger(), 60);
-            group.stop("voter-3");
-            RaftLogPurgeFixture.purgeByRestartingOthers(data, group, 0);
-            group.start("voter-3");
-            VoterGroupFixture.appendWithRetry(group.ledger());
-            CatchUpAppender appender = appenderTo("voter-3", group);
-            VoterGroupFixture.await(
-                    "voter-3 to acknowledge all entries",
-                    () -> appender.getFollower().getMatchIndex()
-                            == appender.getRaftLog().getNextIndex() - 1);
+            CatchUpAppender appender = catchUpAfterPurge(group);
 
             // Simulates Ratis handling the reply of a follower whose log ends where the leader's starts.
             long replyNext = appender.getRaftLog().getStartIndex();
             appender.getFollower()
                     .setNextIndex(appender.getNextIndexForInconsistency(RaftLog.INVALID_LOG_INDEX, replyNext));
+
+            group.stop("voter-2");
+            VoterGroupFixture.appendWithRetry(group.ledger());
+            assertThat(group.ledger().head().size()).isEqualTo(122);
+        }
+    }
+
+    @Test
+    void replicationContinuesIfAFollowerTakesASnapshotAfterReportingOne() throws ReflectiveOperationException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1)) {
+            CatchUpAppender appender = catchUpAfterPurge(group);
+
+            // Simulates the report of a snapshot that ended where the leader's log starts.
+            appender.getFollower().setSnapshotIndex(appender.getRaftLog().getStartIndex() - 1);
 
             group.stop("voter-2");
             VoterGroupFixture.appendWithRetry(group.ledger());
@@ -120,6 +125,21 @@ class VoterCatchUpIT {
 
             VoterGroupFixture.await("all entries matched", () -> follower.getMatchIndex() == log.getNextIndex() - 1);
         }
+    }
+
+    /** Returns the appender to voter-3, once that voter has caught up with a purged log. */
+    private CatchUpAppender catchUpAfterPurge(LocalVoterGroup group) throws ReflectiveOperationException {
+        VoterGroupFixture.appendWithRetry(group.ledger(), 60);
+        group.stop("voter-3");
+        RaftLogPurgeFixture.purgeByRestartingOthers(data, group, 0);
+        group.start("voter-3");
+        VoterGroupFixture.appendWithRetry(group.ledger());
+        CatchUpAppender appender = appenderTo("voter-3", group);
+        VoterGroupFixture.await(
+                "voter-3 to acknowledge all entries",
+                () -> appender.getFollower().getMatchIndex()
+                        == appender.getRaftLog().getNextIndex() - 1);
+        return appender;
     }
 
     /** Ratis has no public accessor for a leader's appenders. */
