@@ -72,7 +72,9 @@ const commands = {
       verifier: (data, signature) => isSignedBy(key, data, signature),
       kbVerifier: (data, signature, payload) => isSignedBy(payload.cnf.jwk, data, signature),
     });
-    const { payload, kb } = await verifier.verify(await present([claim], 'me', 'n1'), { keyBindingNonce: 'n1', currentDate: now() });
+    // A getter, because the status list is signed later, when the library fetches it.
+    const options = { keyBindingNonce: 'n1', get currentDate() { return now(); } };
+    const { payload, kb } = await verifier.verify(await present([claim], 'me', 'n1'), options);
     return JSON.stringify({ ...payload, boundTo: kb.payload.aud });
   },
 
