@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.chancery.audit.attestation.CaseCertificateNote;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.Sha256;
 import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.slf4j.Logger;
@@ -28,10 +30,16 @@ final class CaseCertificateIssuer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaseCertificateIssuer.class);
 
+    private static final int MAX_RECENT = 4_096;
+
     private final CaseCertificateStore store;
     private final FileSigningKey key;
     private final Clock clock;
     private final Deque<CaseStatement> pending = new ArrayDeque<>();
+
+    /** SHA-256 of the certificates that were signed last. Other nodes fetch them at once, and they need no verification. */
+    private final Set<String> recentlySigned = ConcurrentHashMap.newKeySet();
+
     private volatile Consumer<CaseCertificateNote> listener = certificate -> {};
 
     CaseCertificateIssuer(Path directory, FileSigningKey key, Clock clock) {
@@ -80,8 +88,13 @@ final class CaseCertificateIssuer implements AutoCloseable {
             return latest.get();
         }
         String text = CaseCertificateNote.text(clock.instant().truncatedTo(ChronoUnit.MILLIS), statement.json());
+        String signed = key.signNote(text).render();
+        if (recentlySigned.size() >= MAX_RECENT) {
+            recentlySigned.clear();
+        }
+        recentlySigned.add(Sha256.hex(signed));
         // parse it first, so that an unreadable certificate is never stored
-        return CaseCertificateNote.parse(key.signNote(text).render());
+        return CaseCertificateNote.parse(signed);
     }
 
     /** Finds a case's latest certificate; empty if it is unreadable or signed by another key. */
@@ -99,7 +112,10 @@ final class CaseCertificateIssuer implements AutoCloseable {
 
     /** As {@link #find}, by the hash of the case's name. */
     Optional<CaseCertificateNote> findByHash(String hash) {
-        return store.findByHash(hash).filter(stored -> stored.isSignedBy(key.verifierKey()));
+        return store.findByHash(hash)
+                .filter(stored ->
+                        recentlySigned.contains(Sha256.hex(stored.note().render()))
+                                || stored.isSignedBy(key.verifierKey()));
     }
 
     @Override

@@ -55,6 +55,10 @@ final class RemoteCertificateCache implements AutoCloseable {
     private final Map<String, Long> fetchedInRound = new BoundedMap<>();
     private final Map<String, String> rejectionReasons = new BoundedMap<>();
     private final Deque<String> backlog = new ArrayDeque<>();
+
+    /** Certificates accepted in this round. They are stored together, with one fsync. */
+    private final Map<PendingFetch, CaseCertificateNote> unsaved = new LinkedHashMap<>();
+
     private Optional<CaseCertificateIssuer> local = Optional.empty();
     private int nextBucket;
     private long round;
@@ -176,6 +180,15 @@ final class RemoteCertificateCache implements AutoCloseable {
             throws RemoteWitnessException {
         deleteIfDamaged();
         backfill();
+        try {
+            fetchDue(keys, statement, published);
+        } finally {
+            storeUnsaved();
+        }
+    }
+
+    private void fetchDue(List<VerifierKey> keys, ConformanceStatement statement, PublishedLog published)
+            throws RemoteWitnessException {
         long deadline = System.nanoTime() + ROUND_TIMEOUT.toNanos();
         int requests = 0;
         List<PendingFetch> due = nextDue(statement.head().size());
@@ -202,6 +215,9 @@ final class RemoteCertificateCache implements AutoCloseable {
             } catch (IOException e) {
                 requeue(one);
                 throw new RemoteWitnessException("its case certificates cannot be fetched: " + e.getMessage());
+            }
+            if (one.viewed) {
+                storeUnsaved(); // a user is waiting
             }
         }
     }
@@ -250,9 +266,10 @@ final class RemoteCertificateCache implements AutoCloseable {
             Optional<CaseCertificateNote> response =
                     fetcher.fetch(one.caseName, one.last, keys, known, one.localRange, statement, published);
             if (response.isPresent() && !text(response).equals(text(known))) {
-                store(response.get());
+                unsaved.put(one, response.get());
+            } else {
+                complete(one, response, Optional.empty());
             }
-            complete(one, response, Optional.empty());
         } catch (RemoteWitnessException e) {
             LOG.warn("{} on case {}: {}", witness.key().name(), one.caseName, e.getMessage());
             if (e instanceof RemoteWitnessException.RejectedCertificateException signed) {
@@ -265,13 +282,20 @@ final class RemoteCertificateCache implements AutoCloseable {
         }
     }
 
-    /** Stores a certificate, reporting a full disk as a local problem rather than the witness's. */
-    private void store(CaseCertificateNote certificate) throws RemoteWitnessException {
+    /** Reports a full disk as a local problem rather than the witness's. */
+    private void storeUnsaved() {
+        if (unsaved.isEmpty()) {
+            return;
+        }
         try {
-            accepted.save(List.of(certificate));
+            accepted.save(unsaved.values());
+            unsaved.forEach((one, certificate) -> complete(one, Optional.of(certificate), Optional.empty()));
         } catch (IOException e) {
-            throw new RemoteWitnessException(
-                    "its certificate cannot be stored locally in " + accepted + ": " + e.getMessage());
+            String reason = "its certificate cannot be stored locally in " + accepted + ": " + e.getMessage();
+            LOG.warn("{} on {} cases: {}", witness.key().name(), unsaved.size(), reason);
+            unsaved.keySet().forEach(one -> complete(one, Optional.empty(), Optional.of(reason)));
+        } finally {
+            unsaved.clear();
         }
     }
 

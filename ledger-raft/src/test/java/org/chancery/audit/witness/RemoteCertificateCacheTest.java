@@ -420,6 +420,20 @@ class RemoteCertificateCacheTest {
         }
     }
 
+    @Test
+    void keepsTheCertificatesReceivedBeforeARoundFails() throws Exception {
+        log.appendAndPublish("{\"case\":\"d\",\"v\":3}");
+        ConformanceStatement statement = serveCertificate("d");
+        log.statuses.put(path("c"), FakeLogServer.DISCONNECT);
+        RemoteCertificateCache certificates = createCache(log.address());
+        certificates.onLocalCertificate(court.sign(court.statement("d", 1, 1, "followed"), statement.at()));
+        certificates.onLocalCertificate(court.sign(court.statement("c", 0, 0, "followed"), statement.at()));
+
+        assertThatThrownBy(() -> runRounds(certificates, statement, 1)).isInstanceOf(RemoteWitnessException.class);
+
+        assertThat(certificates.find("d")).isPresent();
+    }
+
     /** A full disk is reported as a local error. */
     @Test
     void localStorageFailureIsNotBlamedOnTheWitness() throws Exception {

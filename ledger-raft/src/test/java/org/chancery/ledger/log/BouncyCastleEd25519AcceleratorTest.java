@@ -50,6 +50,19 @@ class BouncyCastleEd25519AcceleratorTest {
     }
 
     @Test
+    void rejectsASignatureUnderAnotherKeyAfterAcceptingIt() {
+        byte[] signature = new byte[64];
+        Ed25519.sign(seed, 0, MESSAGE, 0, MESSAGE.length, signature, 0);
+
+        for (int i = 0; i < publicKey.length; i++) {
+            assertThat(accelerator.confirms(publicKey, MESSAGE, signature)).isTrue();
+            byte[] other = publicKey.clone();
+            other[i] ^= 1;
+            assertThat(accelerator.confirms(other, MESSAGE, signature)).isFalse();
+        }
+    }
+
+    @Test
     void rejectsASignatureThatOnlyTheCofactoredEquationAccepts() throws Exception {
         byte[] r = HexFormat.of().parseHex("ec" + "ff".repeat(30) + "7f"); // the point of order two
         byte[] scalar = Arrays.copyOf(sha512(seed), 32);
