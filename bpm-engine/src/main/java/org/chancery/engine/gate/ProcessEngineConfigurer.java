@@ -11,6 +11,7 @@ import org.operaton.bpm.engine.ProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.cfg.auth.AuthorizationCommandChecker;
+import org.operaton.bpm.engine.impl.errorcode.ExceptionCodeProvider;
 import org.operaton.bpm.engine.impl.interceptor.CommandInterceptor;
 import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
 
@@ -55,6 +56,9 @@ public final class ProcessEngineConfigurer {
         engine.setCustomPreCommandInterceptorsTxRequiresNew(interceptors(clock, gate));
         engine.setProcessEnginePlugins(new ArrayList<>(plugins));
         engine.setBeans(new HashMap<>(beans));
+        // the same error codes, without the built-in provider's warning for each conflict in a nested command
+        engine.setDisableBuiltinExceptionCodeProvider(true);
+        engine.setCustomExceptionCodeProvider(new ExceptionCodeProvider() {});
         disableUnusedFeatures(engine);
         engine.setJobExecutorActivate(false); // the gate's owner starts and stops it
         return engine;
