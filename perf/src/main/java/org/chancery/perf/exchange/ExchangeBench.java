@@ -26,6 +26,7 @@ import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService;
 import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.features.registers.RegisterService;
+import org.chancery.perf.SyntheticCitizenIds;
 import org.chancery.perf.Timing;
 import org.chancery.perf.WitnessedBenchNode;
 import org.chancery.processes.ShippedPacks;
@@ -48,7 +49,7 @@ public final class ExchangeBench {
 
     private final Engine engine;
     private final List<String> identifiers =
-            IntStream.range(0, PATIENTS).mapToObj(ExchangeBench::identityNumber).toList();
+            IntStream.range(0, PATIENTS).mapToObj(SyntheticCitizenIds::of).toList();
     private final List<Actor> patients = identifiers.stream()
             .map(any -> new Actor("p-" + UUID.randomUUID(), "public", Set.of(Actor.Role.APPLICANT), Set.of()))
             .toList();
@@ -151,12 +152,5 @@ public final class ExchangeBench {
                 .flatMap(patient -> tracker.list(patient).stream())
                 .filter(TrackerEntry::disclosed)
                 .count();
-    }
-
-    /** Adds the check digit of GB 11643. */
-    private static String identityNumber(int serial) {
-        String digits = "11010519800101%03d".formatted(serial);
-        return digits
-                + "10X98765432".charAt(digits.chars().reduce(0, (total, digit) -> (total + digit - '0') * 2 % 11));
     }
 }

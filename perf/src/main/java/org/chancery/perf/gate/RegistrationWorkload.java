@@ -8,6 +8,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.perf.SyntheticCitizenIds;
 
 /**
  * Runs a business registration case from application to licence, acting as its eight users: the founder submits, the
@@ -130,6 +131,7 @@ public final class RegistrationWorkload {
 
     /** Returns the form input of an application. */
     public static Map<String, Object> application(long serial, String division) {
+        String representative = SyntheticCitizenIds.of(serial); // cases about one person conflict on their access log
         return Map.ofEntries(
                 Map.entry("companyName", "乌鲁木齐云杉" + serial + "软件有限公司"),
                 Map.entry("companyType", "limited"),
@@ -142,16 +144,14 @@ public final class RegistrationWorkload {
                 Map.entry("taxpayerClass", "small"),
                 Map.entry("bankChoice", "icbc"),
                 Map.entry("legalRepName", "李云杉"),
-                Map.entry("legalRepId", "430102198809120125"),
+                Map.entry("legalRepId", representative),
                 Map.entry("agentName", "王经办"),
                 Map.entry("agentId", "650102199003074516"),
                 Map.entry("agentPhone", "13800000000"),
                 Map.entry(
                         "naturalShareholders",
                         List.of(Map.of(
-                                "shareholderName", "李云杉",
-                                "shareholderId", "430102198809120125",
-                                "shareholderShare", 60))),
+                                "shareholderName", "李云杉", "shareholderId", representative, "shareholderShare", 60))),
                 Map.entry(
                         "corporateShareholders",
                         List.of(Map.of(

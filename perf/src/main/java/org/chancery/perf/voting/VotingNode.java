@@ -32,6 +32,7 @@ import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Election;
 import org.chancery.features.voting.engine.ElectionSimulator;
 import org.chancery.ledger.LedgerException;
+import org.chancery.perf.SyntheticCitizenIds;
 import org.chancery.perf.Timing;
 import org.chancery.perf.faults.BenchNodeServer;
 import org.chancery.perf.faults.NodeResponse;
@@ -111,7 +112,7 @@ public final class VotingNode {
         Timing.await(
                 "the service", TIMEOUT, 100, () -> !engine.models().services().isEmpty());
         byte[] roll = IntStream.range(0, voters)
-                .mapToObj(voter -> identifier(voter) + ",选民示例")
+                .mapToObj(voter -> SyntheticCitizenIds.of(voter) + ",选民示例")
                 .collect(Collectors.joining("\n", "citizenId,voterName\n", ""))
                 .getBytes(StandardCharsets.UTF_8);
         String load = new CsvLoader(engine, CLERK, "voters", false, rows -> {})
@@ -124,7 +125,7 @@ public final class VotingNode {
             engine.service(AccountService.class)
                     .provision(IntStream.range(first, Math.min(voters, first + ACCOUNTS_PER_COMMAND))
                             .mapToObj(voter -> ElectionSimulator.verifiedAccount(
-                                    voter(Integer.toString(voter)), identifier(voter)))
+                                    voter(Integer.toString(voter)), SyntheticCitizenIds.of(voter)))
                             .toList());
         }
         Timing.await("the roll", TIMEOUT, 100, () -> loads.get(CLERK, load).state() == RegisterLoadService.State.DONE);
@@ -153,7 +154,8 @@ public final class VotingNode {
     private void tally(List<Integer> paperVoters) throws IOException, InterruptedException {
         Timing.await(
                 "the close", TIMEOUT, 100, () -> !engine.tasks().inbox(CLERK).isEmpty());
-        simulator().voteOnPaper(paperVoters.stream().map(VotingNode::identifier).toList());
+        simulator()
+                .voteOnPaper(paperVoters.stream().map(SyntheticCitizenIds::of).toList());
         complete(CLERK, Map.of("paperYes", paperVoters.size(), "paperNo", 0, "paperBlank", 0));
         complete(ScenarioActors.named("audit"), Map.of("countCheck", "right"));
         Timing.await("the tally", TIMEOUT, 100, () -> election().phase() == ElectionService.Phase.DECRYPTING);
@@ -185,13 +187,6 @@ public final class VotingNode {
 
     private static Actor voter(String number) {
         return new Actor("p-voter-" + number, "public", Set.of(Actor.Role.APPLICANT), Set.of());
-    }
-
-    /** Returns an invented identity number with its check character (GB 11643). */
-    private static String identifier(int voter) {
-        String digits = "650102%d0307%03d".formatted(1950 + voter / 900, 100 + voter % 900);
-        int sum = digits.chars().reduce(0, (rest, digit) -> (rest + digit - '0') * 2 % 11);
-        return digits + "10X98765432".charAt(sum);
     }
 
     /** The system's time, plus an offset that ends the voting period. */
