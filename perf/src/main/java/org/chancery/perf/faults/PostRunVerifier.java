@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.Timing;
 
 /** Checks the invariants after all faults have been healed and the clients have stopped. */
@@ -51,8 +52,14 @@ final class PostRunVerifier {
 
     /** Checks a node's databases against its ledgers, and both against the responses that clients received. */
     private void checkConsistency(int node) throws IOException {
-        NodeResponse response =
-                cluster.send(node, (node == 0 ? "verify " : "verify-without-retries ") + callLog, CHECK_TIMEOUT);
+        NodeResponse response;
+        try {
+            response = cluster.send(node, (node == 0 ? "verify " : "verify-without-retries ") + callLog, CHECK_TIMEOUT);
+        } catch (IOException e) { // throwing would hide the earlier violations
+            response = new NodeResponse(
+                    NodeResponse.Kind.UNKNOWN,
+                    e.getMessage() + "; its output ends with:\n" + ChildProcesses.tail(cluster.output(node)));
+        }
         if (!response.isSuccess() || !response.text().isBlank()) {
             violations.add(MultiProcessCluster.name(node) + ": " + response.text());
         }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -225,10 +225,9 @@ public final class LedgerStateMachine extends DurableStateMachine {
     }
 
     @Override
-    public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstAvailable) {
-        peers.registerLeader(role.getFollowerInfo().getLeaderInfo().getId());
-        return LeafTransfer.copyAsync(
-                        peers, role.getFollowerInfo().getLeaderInfo().getId().getId(), this::appendCopied, store)
+    protected CompletableFuture<TermIndex> copyFrom(RaftPeerProto leader) {
+        peers.registerLeader(leader);
+        return LeafTransfer.copyAsync(peers, leader.getId(), this::appendCopied, store)
                 .thenApply(this::onCopyComplete)
                 .whenComplete((position, failure) -> onCopyFailed(failure));
     }

@@ -33,6 +33,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -334,13 +335,16 @@ public final class RaftVoter implements AutoCloseable {
         return query(membership().subjectKeyGroup(), peer, request);
     }
 
-    /** Queries a peer's state, whatever its role. Retries, since the peer may have just started. */
+    /**
+     * Queries a peer's state, whatever its role. Retries, since the peer may have just started, but not after a timeout:
+     * a voter that copies from a hung leader accepts no entries from the next one.
+     */
     private ByteString query(RaftGroupId group, RaftPeerId peer, ByteString request) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
                 return connections.request(group, peer, request, REQUEST_TIMEOUT);
             } catch (IOException e) {
-                if (attempt > MAX_RETRIES || Thread.interrupted()) {
+                if (e instanceof TimeoutIOException || attempt > MAX_RETRIES || Thread.interrupted()) {
                     throw e;
                 }
                 LockSupport.parkNanos(LeafTransfer.RETRY_DELAY_NANOS);

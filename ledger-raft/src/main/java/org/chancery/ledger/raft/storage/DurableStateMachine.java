@@ -1,8 +1,13 @@
 package org.chancery.ledger.raft.storage;
 
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -20,6 +25,7 @@ import org.chancery.ledger.LedgerException;
  */
 public abstract class DurableStateMachine extends BaseStateMachine {
 
+    private final AtomicLong installedSnapshots = new AtomicLong();
     private volatile TermIndex durable;
     private volatile Consumer<LedgerException> logFailureListener = failure -> {};
 
@@ -78,12 +84,18 @@ public abstract class DurableStateMachine extends BaseStateMachine {
     /** Returns whether the voter, or its part of this group, has begun to close. */
     protected final boolean isClosing() {
         RaftServer server = getServer().getNow(null);
+        return server != null
+                && (server.getLifeCycleState().isClosingOrClosed()
+                        || division().filter(group -> group.getInfo().isAlive()).isEmpty());
+    }
+
+    /** Returns the voter's part of this group; empty before it has joined and after it has left. */
+    private Optional<RaftServer.Division> division() {
+        RaftServer server = getServer().getNow(null);
         try {
-            return server != null
-                    && (server.getLifeCycleState().isClosingOrClosed()
-                            || !server.getDivision(getGroupId()).getInfo().isAlive());
+            return server == null ? Optional.empty() : Optional.of(server.getDivision(getGroupId()));
         } catch (IOException leftTheGroup) {
-            return true;
+            return Optional.empty();
         }
     }
 
@@ -96,8 +108,30 @@ public abstract class DurableStateMachine extends BaseStateMachine {
         getLifeCycle().startAndTransition(() -> super.initialize(server, groupId, storage), IOException.class);
     }
 
+    /**
+     * Starts to copy the leader's state, because its Raft log no longer has the entries that this voter needs.
+     *
+     * @return the last entry that the copy includes, once the copy is durable
+     */
+    protected abstract CompletableFuture<TermIndex> copyFrom(RaftPeerProto leader);
+
+    @Override
+    public final CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
+            RoleInfoProto role, TermIndex firstAvailable) {
+        long before = installedSnapshots.get();
+        CompletableFuture<TermIndex> copy =
+                copyFrom(role.getFollowerInfo().getLeaderInfo().getId());
+        division().ifPresent(group -> {
+            SnapshotInstallCompleter completer = new SnapshotInstallCompleter(group, firstAvailable);
+            copy.thenRun(() -> completer.start(() -> installedSnapshots.get() > before || isClosing()));
+        });
+        return copy;
+    }
+
+    /** Raft pauses a state machine only to load a copied snapshot. */
     @Override
     public final void pause() {
+        installedSnapshots.incrementAndGet();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }

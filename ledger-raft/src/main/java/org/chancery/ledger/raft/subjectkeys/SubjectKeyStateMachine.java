@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -177,14 +177,13 @@ public final class SubjectKeyStateMachine extends DurableStateMachine {
     }
 
     @Override
-    public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstAvailable) {
-        ByteString leader = role.getFollowerInfo().getLeaderInfo().getId().getId();
-        peers.registerLeader(role.getFollowerInfo().getLeaderInfo().getId());
+    protected CompletableFuture<TermIndex> copyFrom(RaftPeerProto leader) {
+        peers.registerLeader(leader);
         CompletableFuture<TermIndex> done = new CompletableFuture<>();
         copying = true;
         Thread.ofPlatform().daemon().name("subject-keys-copy").start(() -> {
             try {
-                table.replaceWith(SubjectKeyTransfer.fetch(peers, leader));
+                table.replaceWith(SubjectKeyTransfer.fetch(peers, leader.getId()));
                 transfer.wipe();
                 takeSnapshot();
                 done.complete(durable());
