@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.perf.ChildProcesses;
 import org.chancery.perf.Timing;
-import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.MultiProcessCluster;
 
 /**
  * Runs the full application, including the console, in place of one node of a benchmark cluster.
  *
- * @param jar the application jar
+ * @param jar the application jar, in the {@code lib} directory of an installation
  */
 public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
 
@@ -34,14 +34,24 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
                 .map(jar -> new ApplicationNodeLauncher(Path.of(jar), cluster));
     }
 
-    /** Calls {@link #start} without a class data archive, as after a build. */
+    /** Calls {@link #start} without a class data archive, as after a build, then waits until the start script has written one. */
     double coldStart(int node) throws IOException, InterruptedException {
-        Files.deleteIfExists(classArchive(node));
-        return start(node);
+        for (Path archive : classArchives()) {
+            Files.delete(archive);
+        }
+        double seconds = start(node);
+        Timing.await(
+                "a class data archive",
+                BenchTarget.TIMEOUT,
+                500,
+                () -> !classArchives().isEmpty());
+        return seconds;
     }
 
-    private Path classArchive(int node) {
-        return cluster.dataDirectory(node).resolveSibling("application.jsa");
+    private List<Path> classArchives() throws IOException {
+        try (Stream<Path> files = Files.list(jar.getParent())) {
+            return files.filter(file -> file.toString().endsWith(".jsa")).toList();
+        }
     }
 
     /** @return the seconds until the readiness probe succeeds, which requires the node to have caught up */
@@ -50,9 +60,10 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
                 cluster.dataDirectory(node), PosixFilePermissions.fromString("rwx------"));
         int port = MultiProcessCluster.freePort();
         long start = System.nanoTime();
-        List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(classArchive(node)));
-        jvmOptions.add("-Xlog:cds*=off");
-        Process process = cluster.start(node, command(jar, jvmOptions, port, data, MultiProcessCluster.ORIGIN));
+        List<String> command = new ArrayList<>(
+                List.of(jar.getParent().resolveSibling("bin/chancery").toString()));
+        command.addAll(arguments(port, data, MultiProcessCluster.ORIGIN));
+        Process process = cluster.start(node, command);
         awaitReady(process, cluster.output(node), port, BenchTarget.TIMEOUT);
         return Timing.secondsSince(start);
     }
@@ -62,10 +73,19 @@ public record ApplicationNodeLauncher(Path jar, MultiProcessCluster cluster) {
         List<String> command = new ArrayList<>(List.of(ChildProcesses.jdkTool("java")));
         command.add("-XX:+ExitOnOutOfMemoryError");
         command.addAll(jvmOptions);
-        command.addAll(List.of(
-                "--enable-native-access=ALL-UNNAMED", "-jar", jar.toString(), "run", "--empty", "--profile=demo"));
-        command.addAll(List.of("--port=" + port, "--data=" + data, "--set=chancery.origin=" + origin));
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-jar", jar.toString()));
+        command.addAll(arguments(port, data, origin));
         return command;
+    }
+
+    private static List<String> arguments(int port, Path data, String origin) {
+        return List.of(
+                "run",
+                "--empty",
+                "--profile=demo",
+                "--port=" + port,
+                "--data=" + data,
+                "--set=chancery.origin=" + origin);
     }
 
     /** Waits until the application's readiness probe succeeds. */

@@ -61,6 +61,7 @@ public final class RestartBench {
                 root.toAbsolutePath().resolve(model.name().toLowerCase(Locale.ROOT)));
         System.out.println(MachineInfo.describe(directory));
         List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(directory.resolve("nodes.jsa")));
+        jvmOptions.addAll(ChildJvms.NODE_OPTIONS);
         jvmOptions.addAll(List.of(
                 "-Xmx1g",
                 "-D" + EngineVariant.JOBS_PROPERTY + "=true",
