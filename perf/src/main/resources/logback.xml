@@ -7,6 +7,8 @@
   </appender>
   <!-- Ratis logs a stack trace whenever a member connects or disconnects. -->
   <logger name="org.apache.ratis" level="OFF"/>
+  <!-- As in the console: it would log a stack trace for every rejected command. -->
+  <logger name="org.operaton.bpm.engine.context" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>
