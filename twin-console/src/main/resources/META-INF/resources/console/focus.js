@@ -20,9 +20,17 @@
     element.focus({ preventScroll: true });
   }
 
+  /** Finds a re-rendered control by its id, or a link by its target within the closest remaining ancestor. */
+  function findReplacement(control) {
+    if (control.id) return document.getElementById(control.id);
+    if (control.isConnected || !control.matches('a[href]')) return control;
+    const links = way.find((part) => part.isConnected).querySelectorAll('a[href]');
+    return [...links].find((link) => link.href === control.href && usable(link));
+  }
+
   /** The same control, even if it was re-rendered. */
   function again() {
-    const same = way[0].id ? document.getElementById(way[0].id) : way[0];
+    const same = findReplacement(way[0]);
     if (same && usable(same)) put(same);
   }
 

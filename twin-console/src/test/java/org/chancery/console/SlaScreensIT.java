@@ -119,6 +119,7 @@ class SlaScreensIT {
         assertThat(supervisor.locator(".rows .case-number")).hasText(atRisk);
         supervisor.getByText("逾期已办结（1）").press("Enter");
         assertThat(supervisor.locator(".rows .case-number")).hasText(closed);
+        assertThat(supervisor.getByText("逾期已办结（1）")).isFocused();
         supervisor.getByText("逾期未办结（1）").press("Enter");
         assertThat(supervisor.locator(".rows .case-number")).hasText(late);
         supervisor.reload();
