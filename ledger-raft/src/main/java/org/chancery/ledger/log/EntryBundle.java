@@ -1,9 +1,9 @@
 package org.chancery.ledger.log;
 
 import java.nio.ByteBuffer;
-import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Encodes public parts as a C2SP tlog-tiles entry bundle: each is prefixed with its big-endian u16 length. */
 final class EntryBundle {
@@ -25,10 +25,10 @@ final class EntryBundle {
     }
 
     /**
-     * @return a view that copies entries on access, since most readers need only one of the 256
+     * @return the byte offset of each entry, followed by the length of the bundle
      * @throws MalformedBundleException if the bytes are not exactly {@link TiledMerkleTree#WIDTH} entries
      */
-    static List<byte[]> decode(byte[] bundle) throws MalformedBundleException {
+    static int[] offsets(byte[] bundle) throws MalformedBundleException {
         ByteBuffer in = ByteBuffer.wrap(bundle);
         int[] starts = new int[TiledMerkleTree.WIDTH + 1];
         int entries = 0;
@@ -42,17 +42,19 @@ final class EntryBundle {
         if (entries != TiledMerkleTree.WIDTH) {
             throw new MalformedBundleException(in.position());
         }
-        return new AbstractList<>() {
-            @Override
-            public byte[] get(int index) {
-                return Arrays.copyOfRange(bundle, starts[index] + 2, starts[index + 1]);
-            }
+        return starts;
+    }
 
-            @Override
-            public int size() {
-                return TiledMerkleTree.WIDTH;
-            }
-        };
+    /**
+     * Returns the public parts at positions {@code [from, to)}.
+     *
+     * @param bytes a section of the bundle that contains them
+     * @param start the byte offset of that section
+     */
+    static List<byte[]> decode(byte[] bytes, int start, int[] offsets, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> Arrays.copyOfRange(bytes, offsets[i] - start + 2, offsets[i + 1] - start))
+                .toList();
     }
 
     /** Reports the byte offset at which a bundle is malformed. */

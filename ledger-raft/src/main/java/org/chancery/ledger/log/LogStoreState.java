@@ -338,6 +338,7 @@ final class LogStoreState implements AutoCloseable {
         }
         PrivateBundleHeader bundle = tileFiles.privateBundle(n);
         tileFiles.checkPrivateLength(n, bundle);
+        tileFiles.checkEntryLengths(n);
         // Private parts may be larger than memory.
         int batchSize = bundle.fileBytes() <= TileFileWriter.MAX_BULK_READ_BYTES ? TiledMerkleTree.WIDTH : 1;
         for (long from = n * TiledMerkleTree.WIDTH; from < (n + 1) * TiledMerkleTree.WIDTH; from += batchSize) {

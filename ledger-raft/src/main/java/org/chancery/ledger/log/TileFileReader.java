@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.chancery.ledger.Hash;
@@ -20,7 +23,13 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
 
     private static final int TILE_BYTES = TiledMerkleTree.WIDTH * Hash.LENGTH;
 
+    /** At 1 KB each, they cover half a million leaves. */
+    private static final int CACHED_BUNDLES = 2_048;
+
     private final Path directory;
+
+    /** Entry offsets by bundle, so that reading one leaf does not read up to 16 MB while appends wait. */
+    private final Map<Long, int[]> entryOffsets = LruMaps.create(CACHED_BUNDLES);
 
     TileFileReader(Path directory) {
         this.directory = directory;
@@ -63,7 +72,10 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
     }
 
     private List<byte[]> entryHashes(long n) {
-        return publicParts(n).stream().map(MerkleHasher::leaf).toList();
+        byte[] bundle = readAll(TilePath.entries(directory, n));
+        return EntryBundle.decode(bundle, 0, parseOffsets(n, bundle), 0, TiledMerkleTree.WIDTH).stream()
+                .map(MerkleHasher::leaf)
+                .toList();
     }
 
     private List<byte[]> tileHashes(TiledMerkleTree.TileId tile) {
@@ -86,31 +98,71 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
                 .orElseThrow(() -> StoreErrors.damaged(directory, file, 0, "its header does not match its checksum"));
     }
 
-    /** The public parts of bundle {@code n}, unchecked. */
-    List<byte[]> publicParts(long n) {
-        Path file = TilePath.entries(directory, n);
+    private int[] parseOffsets(long n, byte[] bundle) {
         try {
-            return EntryBundle.decode(readAll(file));
+            return EntryBundle.offsets(bundle);
         } catch (EntryBundle.MalformedBundleException e) {
-            throw StoreErrors.damaged(directory, file, e.offset, "it is not a bundle of 256 entries");
+            throw StoreErrors.damaged(
+                    directory, TilePath.entries(directory, n), e.offset, "it is not a bundle of 256 entries");
         }
+    }
+
+    /** Checks the length prefixes of bundle {@code n}, which reads at cached offsets skip. */
+    void checkEntryLengths(long n) {
+        entryOffsets.put(n, parseOffsets(n, readAll(TilePath.entries(directory, n))));
     }
 
     /** Public parts of leaves {@code [from, to)}, which must lie in one bundle; each is checked against the tree. */
     List<byte[]> publicParts(long from, long to, TiledMerkleTree tree) {
         long n = from / TiledMerkleTree.WIDTH;
-        List<byte[]> all = publicParts(n);
-        for (long index = from; index < to; index++) {
-            checkLeaf(n, (int) (index % TiledMerkleTree.WIDTH), all, tree.leafHash(index));
-        }
         int first = (int) (from % TiledMerkleTree.WIDTH);
-        return all.subList(first, first + (int) (to - from));
+        int end = first + (int) (to - from);
+        return readAtCachedOffsets(n, first, end)
+                .filter(parts -> findAltered(parts, from, tree).isEmpty())
+                .orElseGet(() -> readFromWholeBundle(n, first, end, tree));
+    }
+
+    private Optional<List<byte[]>> readAtCachedOffsets(long n, int first, int end) {
+        int[] offsets = entryOffsets.get(n);
+        if (offsets == null) {
+            return Optional.empty();
+        }
+        try (RandomAccessFile access =
+                new RandomAccessFile(TilePath.entries(directory, n).toFile(), "r")) {
+            byte[] section = new byte[offsets[end] - offsets[first]];
+            access.seek(offsets[first]);
+            access.readFully(section);
+            return Optional.of(EntryBundle.decode(section, offsets[first], offsets, first, end));
+        } catch (IOException e) {
+            return Optional.empty(); // reading the whole bundle locates the damage
+        }
+    }
+
+    private List<byte[]> readFromWholeBundle(long n, int first, int end, TiledMerkleTree tree) {
+        Path file = TilePath.entries(directory, n);
+        byte[] bundle = readAll(file);
+        int[] offsets = parseOffsets(n, bundle);
+        List<byte[]> parts = EntryBundle.decode(bundle, 0, offsets, first, end);
+        OptionalInt altered = findAltered(parts, n * TiledMerkleTree.WIDTH + first, tree);
+        if (altered.isPresent()) {
+            int position = first + altered.getAsInt();
+            throw StoreErrors.damaged(
+                    directory, file, offsets[position], "entry " + position + " does not match its hash in the tree");
+        }
+        entryOffsets.put(n, offsets);
+        return parts;
+    }
+
+    private static OptionalInt findAltered(List<byte[]> parts, long firstLeaf, TiledMerkleTree tree) {
+        return IntStream.range(0, parts.size())
+                .filter(i -> !Arrays.equals(MerkleHasher.leaf(parts.get(i)), tree.leafHash(firstLeaf + i)))
+                .findFirst();
     }
 
     /** Leaves {@code [from, to)}, which must lie in one bundle; each is checked against the tree. */
     List<Leaf> leaves(long from, long to, TiledMerkleTree tree) {
         long n = from / TiledMerkleTree.WIDTH;
-        List<byte[]> publicParts = publicParts(n);
+        List<byte[]> publicParts = publicParts(from, to, tree);
         PrivateBundleHeader bundle = privateBundle(n);
         Path privateFile = TilePath.privateParts(directory, n);
         List<Leaf> leaves = new ArrayList<>();
@@ -118,28 +170,14 @@ final class TileFileReader implements TiledMerkleTree.TileSource {
             access.seek(bundle.offset((int) (from % TiledMerkleTree.WIDTH)));
             for (long index = from; index < to; index++) {
                 int position = (int) (index % TiledMerkleTree.WIDTH);
-                checkLeaf(n, position, publicParts, tree.leafHash(index));
                 PrivateBundleHeader.Part part = bundle.parts().get(position);
                 byte[] privatePart = privatePart(access, privateFile, part);
-                leaves.add(new Leaf(index, part.term(), part.id(), publicParts.get(position), privatePart));
+                leaves.add(new Leaf(index, part.term(), part.id(), publicParts.get((int) (index - from)), privatePart));
             }
         } catch (IOException e) {
             throw unreadable(privateFile, e);
         }
         return leaves;
-    }
-
-    private void checkLeaf(long n, int position, List<byte[]> publicParts, byte[] expected) {
-        if (!Arrays.equals(MerkleHasher.leaf(publicParts.get(position)), expected)) {
-            long offset = publicParts.subList(0, position).stream()
-                    .mapToLong(p -> 2L + p.length)
-                    .sum();
-            throw StoreErrors.damaged(
-                    directory,
-                    TilePath.entries(directory, n),
-                    offset,
-                    "entry " + position + " does not match its hash in the tree");
-        }
     }
 
     private byte[] privatePart(RandomAccessFile access, Path file, PrivateBundleHeader.Part part) throws IOException {

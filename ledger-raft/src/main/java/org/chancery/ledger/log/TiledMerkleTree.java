@@ -2,7 +2,6 @@ package org.chancery.ledger.log;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ final class TiledMerkleTree {
 
     private final TileSource tileSource;
     private final List<Edge> edges = new ArrayList<>();
-    private final Map<TileId, byte[]> cache = Collections.synchronizedMap(new TileCache());
+    private final Map<TileId, byte[]> cache = LruMaps.create(CACHED_TILES);
     private final MerkleProofBuilder proofs = new MerkleProofBuilder(this::hashAt);
     private long size;
 
@@ -217,16 +216,5 @@ final class TiledMerkleTree {
             hashes.add(Arrays.copyOfRange(tile, offset, offset + Hash.LENGTH));
         }
         return hashes;
-    }
-
-    private static final class TileCache extends LinkedHashMap<TileId, byte[]> {
-        TileCache() {
-            super(16, 0.75f, true);
-        }
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<TileId, byte[]> eldest) {
-            return size() > CACHED_TILES;
-        }
     }
 }

@@ -1,6 +1,7 @@
 package org.chancery.ledger.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
@@ -100,6 +101,43 @@ class TileCorruptionTest {
                 assertThat(damage.file()).isEqualTo(file.toString());
                 assertThat(damage.offset()).isBetween(0L, (long) length);
             }
+            Files.write(file, intact);
+        }
+    }
+
+    @Test
+    void laterReadsNeedOnlyTheirOwnEntryAndStillCheckIt() throws IOException {
+        Path file = TilePath.entries(directory, 0);
+        byte[] intact = Files.readAllBytes(file);
+        int entryBytes = 2 + "{\"n\":0}".length();
+        try (LogStore store = LogStore.open(directory)) {
+            store.leaf(0);
+
+            Files.write(file, Arrays.copyOf(intact, 2 * entryBytes));
+            assertThat(store.leaf(1).publicPart()).asString().isEqualTo("{\"n\":1}");
+            assertThatThrownBy(() -> store.leaf(2)).isInstanceOf(LedgerException.DamagedStore.class);
+
+            byte[] altered = intact.clone();
+            altered[entryBytes + 2] ^= 1;
+            Files.write(file, altered);
+            assertThatThrownBy(() -> store.leaf(1)).hasMessageContaining("entry 1 does not match its hash");
+        } finally {
+            Files.write(file, intact);
+        }
+    }
+
+    @Test
+    void scanReportsCorruptLengthInBundleThatWasAlreadyRead() throws IOException {
+        Path file = TilePath.entries(directory, 0);
+        byte[] intact = Files.readAllBytes(file);
+        try (LogStore store = LogStore.open(directory)) {
+            store.leaf(0);
+            byte[] altered = intact.clone();
+            altered[0] = 0x7f;
+            Files.write(file, altered);
+
+            assertThatThrownBy(store::verifyAll).hasMessageContaining("it is not a bundle of 256 entries");
+        } finally {
             Files.write(file, intact);
         }
     }
