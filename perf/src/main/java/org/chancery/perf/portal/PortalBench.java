@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.cluster.ConsoleProcess;
+import org.chancery.perf.faults.ChildJvms;
 
 /** Requests the portal's pages from a node with a 600 MB heap, and compares its live heap after each round. */
 public final class PortalBench {
@@ -42,8 +43,8 @@ public final class PortalBench {
     public static List<String> run(Path directory, Duration round, int rounds) throws Exception {
         System.out.println(MachineInfo.describe(directory));
         Path jar = Path.of(System.getProperty("chancery.bench.application"));
-        try (ConsoleProcess node =
-                new ConsoleProcess(jar, directory.resolve("data"), "bench.example/portal", HEAP_MEGABYTES, List.of())) {
+        try (ConsoleProcess node = new ConsoleProcess(
+                jar, directory.resolve("data"), "bench.example/portal", HEAP_MEGABYTES, ChildJvms.NODE_OPTIONS)) {
             node.awaitReady();
             load(node.baseUrl(), WARM_UP);
             long heapBefore = node.heapMegabytes();
