@@ -188,6 +188,7 @@ class ObservabilityIT {
                         Files.readString(Path.of("../docs/reference/metrics.md"))
                                 .split("## Features")[0]));
         assertThat(metrics).contains("jvm_memory_used_bytes", "process_cpu_usage", "http_server_requests_seconds");
+        assertThat(metrics).doesNotContain("spring_security_");
         assertThat(metricValue("chancery_leader")).isEqualTo(1);
         assertThat(metricValue("chancery_commit_seconds_count")).isPositive();
         assertThat(metricValue("chancery_disk_min_free_bytes")).isEqualTo(FLOOR);
