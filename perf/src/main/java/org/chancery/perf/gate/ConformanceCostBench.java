@@ -26,7 +26,6 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.perf.Timing;
-import org.chancery.perf.cluster.PermitWorkload;
 
 /**
  * Measures the cost of checking a long conformant log from the start, the checker's memory use, and the cost of a
@@ -63,16 +62,14 @@ public final class ConformanceCostBench {
     public static void run(Path directory, long entries) throws IOException, InterruptedException {
         try (LedgerNode ledgerNode = LedgerNode.start(
                         new LedgerNodeConfig(ORIGIN, directory.resolve("log"), List.of(0, 0, 0), APPEND_TIMEOUT, 0));
-                EngineNode engine = (EngineNode) EngineNode.start(
-                        PermitWorkload.config(directory.resolve("database")),
-                        ledgerNode.ledger(),
-                        ledgerNode.subjectKeys())) {
+                Engine engine = EngineVariant.startEngine(
+                        directory.resolve("database"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
             long before = ledgerNode.ledger().head().size();
-            PermitWorkload.runCase(engine); // copies of a case that writes to a register would not conform
+            new RegistrationWorkload(engine.cases(), engine.tasks()).runCase(0, 1);
             SyntheticCaseLog log = createLog(ledgerNode.ledger(), before, CONCURRENT_CASES);
             long size = log.roundToWholeCases(entries);
             System.out.printf(
-                    "CONFORMANCE: %d entries, permit cases of %d entries each, %d at a time%n",
+                    "CONFORMANCE: %d entries, registration cases of %d entries each, %d at a time%n",
                     size, log.entriesPerCase(), CONCURRENT_CASES);
             ConformanceCostBench bench = new ConformanceCostBench(directory, engine, log);
             bench.measureChecker(log.roundToWholeCases(WARM_UP), false);
@@ -80,12 +77,12 @@ public final class ConformanceCostBench {
             TreeHead head = log.head(size);
             bench.measureWitness(head, "fresh");
             bench.measureWitness(head, "after a restart");
-            int manyCases = Math.clamp(entries / log.entriesPerCase(), 1, MANY_CONCURRENT_CASES);
-            SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, manyCases);
+            SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, MANY_CONCURRENT_CASES);
             size = wideLog.roundToWholeCases(0);
             new ConformanceCostBench(directory.resolve("many-cases"), engine, wideLog)
                     .measureWitness(
-                            wideLog.head(size), "fresh, %d entries of %d cases at a time".formatted(size, manyCases));
+                            wideLog.head(size),
+                            "fresh, %d entries of %d cases at a time".formatted(size, MANY_CONCURRENT_CASES));
         }
     }
 
@@ -95,9 +92,6 @@ public final class ConformanceCostBench {
         for (long leaf = 0; leaf < ledger.head().size(); leaf++) {
             (leaf < from ? before : caseEntries).add(ledger.leaf(leaf).publicPart());
         }
-        // Background tasks write entries too.
-        caseEntries.removeIf(entry ->
-                !CASE.matcher(new String(entry, StandardCharsets.UTF_8)).find());
         Matcher name = CASE.matcher(new String(caseEntries.getFirst(), StandardCharsets.UTF_8));
         if (!name.find()) {
             throw new IllegalStateException("the first entry names no case");
