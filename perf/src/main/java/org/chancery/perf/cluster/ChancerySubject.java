@@ -29,7 +29,7 @@ import org.chancery.perf.faults.MultiProcessCluster;
 /** A Chancery node with all modules, checking witnesses and immediate archiving, as a {@link ComparedNode}. */
 final class ChancerySubject implements ComparedNode.Subject {
 
-    private static final Actor WORKER =
+    static final Actor WORKER =
             new Actor("p-worker", BenchModel.GROUP, Set.of(Actor.Role.CLERK), Set.of(BenchModel.GROUP + "-worker"));
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
     private static final long POLL_MILLIS = 10;

@@ -1,2 +1,2 @@
-/** Benchmarks on business registration: record size, witnesses, conformance and backtests. */
+/** Benchmarks on business registration: record size, witnesses and backtests. */
 package org.chancery.perf.gate;

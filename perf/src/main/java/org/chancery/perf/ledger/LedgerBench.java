@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.perf.MachineInfo;
-import org.chancery.perf.gate.ConformanceCostBench;
 import org.chancery.perf.gate.WitnessOverheadBench;
 
 /** {@code ./chancery bench ledger}: see {@link LedgerBenchOptions} for the arguments. */

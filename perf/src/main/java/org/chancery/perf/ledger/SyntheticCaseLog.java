@@ -1,4 +1,4 @@
-package org.chancery.perf.gate;
+package org.chancery.perf.ledger;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package org.chancery.perf.gate;
+package org.chancery.perf.ledger;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -26,13 +26,14 @@ import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.witness.Witness;
 import org.chancery.perf.Timing;
+import org.chancery.perf.cluster.PermitWorkload;
 
 /**
  * Measures the cost of checking a long conformant log from the start, the checker's memory use, and the cost of a
  * witness restart. Reports the checking thread's CPU time, minus the time to generate entries, which replaces reading
  * them.
  */
-public final class ConformanceCostBench {
+final class ConformanceCostBench {
 
     private static final String ORIGIN = "bench.chancery/conformance";
     private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(30);
@@ -59,17 +60,19 @@ public final class ConformanceCostBench {
      * @param directory a directory for temporary data, which the caller deletes
      * @param entries the approximate number of entries to check
      */
-    public static void run(Path directory, long entries) throws IOException, InterruptedException {
+    static void run(Path directory, long entries) throws IOException, InterruptedException {
         try (LedgerNode ledgerNode = LedgerNode.start(
                         new LedgerNodeConfig(ORIGIN, directory.resolve("log"), List.of(0, 0, 0), APPEND_TIMEOUT, 0));
-                Engine engine = EngineVariant.startEngine(
-                        directory.resolve("database"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
+                EngineNode engine = (EngineNode) EngineNode.start(
+                        PermitWorkload.config(directory.resolve("database")),
+                        ledgerNode.ledger(),
+                        ledgerNode.subjectKeys())) {
             long before = ledgerNode.ledger().head().size();
-            new RegistrationWorkload(engine.cases(), engine.tasks()).runCase(0, 1);
+            PermitWorkload.runCase(engine); // copies of a case that writes to a register would not conform
             SyntheticCaseLog log = createLog(ledgerNode.ledger(), before, CONCURRENT_CASES);
             long size = log.roundToWholeCases(entries);
             System.out.printf(
-                    "CONFORMANCE: %d entries, registration cases of %d entries each, %d at a time%n",
+                    "CONFORMANCE: %d entries, permit cases of %d entries each, %d at a time%n",
                     size, log.entriesPerCase(), CONCURRENT_CASES);
             ConformanceCostBench bench = new ConformanceCostBench(directory, engine, log);
             bench.measureChecker(log.roundToWholeCases(WARM_UP), false);
@@ -77,12 +80,12 @@ public final class ConformanceCostBench {
             TreeHead head = log.head(size);
             bench.measureWitness(head, "fresh");
             bench.measureWitness(head, "after a restart");
-            SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, MANY_CONCURRENT_CASES);
+            int manyCases = Math.clamp(entries / log.entriesPerCase(), 1, MANY_CONCURRENT_CASES);
+            SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, manyCases);
             size = wideLog.roundToWholeCases(0);
             new ConformanceCostBench(directory.resolve("many-cases"), engine, wideLog)
                     .measureWitness(
-                            wideLog.head(size),
-                            "fresh, %d entries of %d cases at a time".formatted(size, MANY_CONCURRENT_CASES));
+                            wideLog.head(size), "fresh, %d entries of %d cases at a time".formatted(size, manyCases));
         }
     }
 
@@ -92,6 +95,9 @@ public final class ConformanceCostBench {
         for (long leaf = 0; leaf < ledger.head().size(); leaf++) {
             (leaf < from ? before : caseEntries).add(ledger.leaf(leaf).publicPart());
         }
+        // Background tasks write entries too.
+        caseEntries.removeIf(entry ->
+                !CASE.matcher(new String(entry, StandardCharsets.UTF_8)).find());
         Matcher name = CASE.matcher(new String(caseEntries.getFirst(), StandardCharsets.UTF_8));
         if (!name.find()) {
             throw new IllegalStateException("the first entry names no case");
