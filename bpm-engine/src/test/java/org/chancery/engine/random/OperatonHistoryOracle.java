@@ -1,6 +1,7 @@
 package org.chancery.engine.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,12 +9,16 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.SharedMappingsEngineConfiguration;
 import org.chancery.engine.h2.H2ConnectionPool;
 import org.chancery.engine.recovery.SchemaInstaller;
@@ -220,11 +225,20 @@ public final class OperatonHistoryOracle implements AutoCloseable {
                         .replaceAll("\"ciphertext\":[^,}]*", "")) // the oracle's byte arrays are in the node
                 .sorted()
                 .toList();
-        List<String> ours = entries.apply(node);
+        List<String> ours = awaitLoaded(() -> entries.apply(node));
         List<String> theirs = entries.apply(operaton.getProcessEngine());
         if (!ours.equals(theirs)) { // the assertion takes quadratic time
             assertThat(ours).containsExactlyInAnyOrderElementsOf(theirs);
         }
+    }
+
+    /** Repeats a query whose history did not load in time, as a client must. A failure with a cause is not repeated. */
+    private static List<String> awaitLoaded(Callable<List<String>> query) {
+        return await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(Duration.ofMinutes(5))
+                .ignoreExceptionsMatching(e -> e instanceof EngineException.NotCurrent && e.getCause() == null)
+                .until(query, Objects::nonNull);
     }
 
     @Override
