@@ -83,7 +83,9 @@ public final class CityImporter {
     /** @throws CityImportException if the file as a whole is unusable */
     public static CityImporter preview(CityFile file, Endpoint endpoint, ProgressListener progress) {
         CityImporter importer = new CityImporter(endpoint, file.read());
-        List<Row> all = List.copyOf(importer.rows.byId.values());
+        List<Row> all = importer.rows.byId.values().stream() // districts first, so that the other rows can join them
+                .sorted(Comparator.comparing(row -> !row.entity().type().equals(CityVocabulary.DISTRICT)))
+                .toList();
         if (all.isEmpty() && importer.rows.problems.isEmpty()) {
             throw new CityImportException("empty", "");
         }

@@ -43,6 +43,14 @@ final class OsmReader {
     private static final double METRES_PER_LEVEL = 3;
     private static final double KILOMETRES_PER_MILE = 1.609;
 
+    /** The tags that this class reads. All others are dropped, which bounds the memory and time per element. */
+    private static final Pattern USED_TAGS =
+            Pattern.compile("type|building(:levels)?|height|amenity|highway|area|oneway"
+                    + "|junction|maxspeed|name(:zh|:en)?|addr:(street|housenumber)");
+
+    /** OpenStreetMap's own limit, in characters. */
+    private static final int MAX_TAG_LENGTH = 255;
+
     /** One direction of a way between two junctions. */
     private record RoadSection(Way way, String key, List<Long> nodeIds) {}
 
@@ -69,11 +77,16 @@ final class OsmReader {
         source.forEach(Way.class, way -> {
             if (isBuilding(way) || isSchool(way) || isRoad(way) || outlines.contains(way.getId())) {
                 countReferences(way.getWayNodes().size());
+                dropUnusedTags(way);
                 ways.put(way.getId(), way);
                 nodeIds(way).forEach(node -> positions.put(node, null));
             }
         });
         source.forEach(Node.class, this::collectNode);
+        areas.stream() // many areas can share one way
+                .flatMap(OsmReader::memberWays)
+                .filter(ways::containsKey)
+                .forEach(id -> countReferences(ways.get(id).getWayNodes().size()));
         ways.values().forEach(way -> addSite(way, () -> outline(way)));
         areas.forEach(area -> addSite(area, () -> outline(area)));
         addRoads();
@@ -82,8 +95,26 @@ final class OsmReader {
     private void collectArea(Relation relation) {
         if (tag(relation, "type").equals("multipolygon") && (isBuilding(relation) || isSchool(relation))) {
             countReferences(relation.getMembers().size());
+            dropUnusedTags(relation);
             areas.add(relation);
         }
+    }
+
+    private static void dropUnusedTags(Entity element) {
+        Map<String, Tag> used = new HashMap<>();
+        for (Tag tag : element.getTags()) {
+            if (USED_TAGS.matcher(tag.getKey()).matches()) {
+                if (tag.getValue().codePoints().count() > MAX_TAG_LENGTH) {
+                    throw new CityImportException(
+                            "unreadable",
+                            "%s: %s has more than %d characters"
+                                    .formatted(label(element), tag.getKey(), MAX_TAG_LENGTH));
+                }
+                used.putIfAbsent(tag.getKey(), tag);
+            }
+        }
+        element.getTags().clear();
+        element.getTags().addAll(used.values());
     }
 
     private void countReferences(int count) {
@@ -97,6 +128,7 @@ final class OsmReader {
         positions.replace(node.getId(), position);
         boolean signal = tag(node, "highway").equals("traffic_signals") && signals.add(node.getId());
         if (signal || isSchool(node)) {
+            dropUnusedTags(node);
             rows.add(
                     label(node),
                     () -> describe(node, signal ? CityVocabulary.SIGNAL : CityVocabulary.SCHOOL, key(node))
@@ -182,7 +214,6 @@ final class OsmReader {
         UnaryOperator<String> name = node -> key(way) + "-" + node + (used.add(node) ? "" : "-" + sections.size());
         for (int start = 0, end = 1; end < nodeIds.size(); end++) {
             if (end == nodeIds.size() - 1 || junctions.contains(nodeIds.get(end))) {
-
                 List<Long> part = nodeIds.subList(start, end + 1);
                 if (!oneWay.equals("-1")) {
                     sections.add(new RoadSection(way, name.apply(part.getFirst().toString()), part));

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The response to {@code POST entityOperations/import}.
  *
- * @param outcomes one for each entity, in order
+ * @param outcomes one for each processed entity, in order; the caller must send any others again
  * @param capacity how many entities could be added to the city before this request
  * @param centre longitude and latitude of a place in the city; empty if it has none yet
  */

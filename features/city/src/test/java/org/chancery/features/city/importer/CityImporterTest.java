@@ -24,6 +24,7 @@ import org.chancery.engine.Actor;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.ImportBatchResult.Change;
+import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.ngsi.NgsiBrokerFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +106,118 @@ class CityImporterTest {
                         .orElseThrow()
                         .by())
                 .isEqualTo("gao");
+    }
+
+    @Test
+    void objectJoinsADistrictFromTheSameFile() {
+        String file = collection("Building", "Polygon", TRIANGLE, TRIANGLE)
+                .replace("2,\"properties\":{\"type\":\"Building", "2,\"properties\":{\"type\":\"District");
+
+        preview("a.json", file).apply(QUIET);
+
+        assertThat(entity("Building:1").links("district"))
+                .containsExactly(entity("District:2").id());
+        assertThat(preview("a.json", file).report().changes()).isZero();
+    }
+
+    @Test
+    void movedObjectChangesItsDistrictUnlessThatWasChosenExplicitly() {
+        preview("a.json", collection("District", "Polygon", TRIANGLE, TRIANGLE.replace("13", "14")))
+                .apply(QUIET);
+        preview("a.csv", """
+    type,id,longitude,latitude,district
+    Lamp,moved,13.01,52.01,
+    Lamp,outside,13.01,52.01,
+    Lamp,chosen,13.01,52.01,2
+    """).apply(QUIET);
+
+        preview("a.csv", """
+    type,id,longitude,latitude
+    Lamp,moved,14.01,52.01
+    Lamp,outside,15,52
+    Lamp,chosen,13.02,52.01
+    """).apply(QUIET);
+
+        assertThat(entity("Lamp:moved").links("district"))
+                .containsExactly(entity("District:2").id());
+        assertThat(entity("Lamp:outside").links("district")).isEmpty();
+        assertThat(entity("Lamp:chosen").links("district"))
+                .containsExactly(entity("District:2").id());
+    }
+
+    @Test
+    void importCannotBreakACorridorUntilThatIsDeleted() {
+        String detector = "type,id,longitude,latitude,observes\nDetector,d1,113,28,%s\n";
+        preview("a.osm", mainRoadWith("")).apply(QUIET);
+        preview("a.csv", detector.formatted("osm-w20-1")).apply(QUIET);
+        editCorridor(
+                "POST", "", "{'name':'Main','from':'urn:ngsi-ld:Road:osm-w20-1','to':'urn:ngsi-ld:Road:osm-w20-3'}");
+        String splitRoad = mainRoadWith(way(21, "highway", "primary", 2, 5));
+
+        assertThat(problems(preview("a.osm", mainRoadWith(way(21, "highway", "primary", 3, 5)))))
+                .as("a side street at an existing junction")
+                .isEmpty();
+        assertThat(problems(preview("a.osm", splitRoad)))
+                .singleElement()
+                .asString()
+                .contains("osm-w20-1", "corridor");
+        assertThat(problems(preview("a.csv", detector.formatted("osm-w20-4r"))))
+                .singleElement()
+                .asString()
+                .contains("Detector:d1", "corridor");
+
+        editCorridor("DELETE", "/" + entity("Detector:d1").links("corridor").getFirst(), "");
+        assertThat(problems(preview("a.osm", splitRoad))).isEmpty();
+    }
+
+    @Test
+    void importCannotBreakADiversion() {
+        preview("a.osm", mainRoadWith("")).apply(QUIET);
+        city.twin.describe(List.of(CityEntity.of("Sign", "s1")
+                .withLinks(
+                        "diversion",
+                        List.of(
+                                entity("Road:osm-w20-1").id(),
+                                entity("Road:osm-w20-3").id()))));
+
+        assertThat(problems(preview("a.osm", mainRoadWith(way(21, "highway", "primary", 2, 5)))))
+                .singleElement()
+                .asString()
+                .contains("osm-w20-1", "diversion");
+    }
+
+    @Test
+    void shortRowsCanUpdateManyLargeObjects() {
+        Geometry circle =
+                new GeometryFactory().createPoint(new Coordinate(13, 52)).buffer(0.1, 200);
+        List<CityEntity> parcels = IntStream.range(0, 100)
+                .mapToObj(i -> CityEntity.of("Parcel", "p" + i).withLocation(circle))
+                .toList();
+        city.twin.describe(parcels);
+        String uses = parcels.stream()
+                .map(parcel -> "Parcel," + parcel.id() + ",public\n")
+                .collect(Collectors.joining("", "type,id,use\n", ""));
+
+        ImportReport report = preview("uses.csv", uses).apply(QUIET);
+
+        assertThat(report.problems()).isEmpty();
+        assertThat(state().ofType("Parcel"))
+                .allMatch(parcel -> parcel.value("use").isPresent());
+    }
+
+    @Test
+    void smallOpenStreetMapFileCannotMultiplyItsTextsOrOutlines() {
+        String area = "<relation id='%d'><member type='way' ref='21' role='outer'/>"
+                + "<tag k='type' v='multipolygon'/><tag k='building' v='yes'/></relation>";
+        String sharedOutline = way(21, "fence", "yes", IntStream.range(0, 1_000).toArray())
+                + IntStream.range(0, 30).mapToObj(area::formatted).collect(Collectors.joining());
+        String longName = mainRoadWith("").replace("</way>", "<tag k='name' v='" + "a".repeat(256) + "'/></way>");
+
+        assertRefused("too-many-positions", "a.osm", mainRoadWith(sharedOutline).getBytes(UTF_8));
+        assertRefused("unreadable", "a.osm", longName.getBytes(UTF_8));
+        assertThat(problems(preview("a.osm", longName.replace("k='name'", "k='note'"))))
+                .as("an unused tag")
+                .isEmpty();
     }
 
     @Test
@@ -270,6 +383,12 @@ class CityImporterTest {
                 .hasMessageContaining("Only administrators");
     }
 
+    private void editCorridor(String method, String path, String body) {
+        var request = NgsiService.Request.json(
+                method, "/corridors" + path, body.replace('\'', '"').getBytes(UTF_8));
+        assertThat(city.broker.handle(ADMIN, request).status()).isEqualTo(204);
+    }
+
     private void assertRefused(String code, String name, byte[] content) {
         assertThatThrownBy(() -> preview(name, content), "%s of %d bytes", name, content.length)
                 .isInstanceOf(CityImportException.class)
@@ -302,6 +421,26 @@ class CityImporterTest {
                         .formatted(i + 1, type, shape, coordinates[i]))
                 .collect(Collectors.joining(",", "{'type':'FeatureCollection','features':[", "]}"))
                 .replace('\'', '"');
+    }
+
+    /** Returns an OpenStreetMap file with a road along the nodes 1 to 4, a signal at node 3, and these elements. */
+    private static String mainRoadWith(String elements) {
+        return """
+    <osm>
+      <node id='1' lon='113' lat='28'/>
+      <node id='2' lon='113.01' lat='28'/>
+      <node id='3' lon='113.02' lat='28'><tag k='highway' v='traffic_signals'/></node>
+      <node id='4' lon='113.03' lat='28'/>
+      <node id='5' lon='113.01' lat='28.01'/>
+      %s%s
+    </osm>""".formatted(way(20, "highway", "primary", 1, 2, 3, 4), elements);
+    }
+
+    private static String way(int id, String key, String value, int... nodes) {
+        return IntStream.of(nodes)
+                .mapToObj("<nd ref='%d'/>"::formatted)
+                .collect(Collectors.joining(
+                        "", "<way id='%d'>".formatted(id), "<tag k='%s' v='%s'/></way>".formatted(key, value)));
     }
 
     private static String withSystem(String collection, String name) {

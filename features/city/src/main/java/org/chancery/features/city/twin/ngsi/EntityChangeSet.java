@@ -180,6 +180,11 @@ final class EntityChangeSet {
         }
     }
 
+    /** Returns whether one more entity of the greatest size fits. */
+    boolean hasRoom() {
+        return length + MAX_DOCUMENT_LENGTH <= MAX_TOTAL_LENGTH;
+    }
+
     private void checkSize(String text) {
         if (text.length() > MAX_DOCUMENT_LENGTH || length + text.length() > MAX_TOTAL_LENGTH) {
             throw Kind.TOO_LARGE.exception("A document has at most " + MAX_DOCUMENT_LENGTH + " characters, and those of"
