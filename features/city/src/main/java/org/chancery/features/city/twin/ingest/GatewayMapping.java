@@ -95,8 +95,8 @@ public record GatewayMapping(
         Map<String, ValueSource> values = new LinkedHashMap<>();
         json.path("values").forEachEntry((attribute, source) -> {
             require(
-                    ReportProcessor.ATTRIBUTE_NAME.matcher(attribute).matches(),
-                    attribute + " is not an attribute name.");
+                    ReportProcessor.isValidName(attribute),
+                    attribute + " cannot be the name of a reading. Choose another.");
             require(
                     !source.isObject()
                             || source.size() == 2 && source.path("scale").isNumber(),

@@ -19,13 +19,14 @@ import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.ingest.DeviceKeyCache.EnrolledDevice;
 import org.chancery.features.city.twin.ingest.IngestQueue.Delivery;
+import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 import org.chancery.features.city.twin.quality.ReadingQualityAssessor;
 import org.chancery.ledger.ReceiptReading;
 
 /** Converts authenticated reports to readings. Not thread-safe; valid only while this node leads. */
 final class ReportProcessor {
 
-    static final Pattern ATTRIBUTE_NAME = Pattern.compile("(?!id$|type$)[A-Za-z][A-Za-z0-9_]{0,39}");
+    private static final Pattern ATTRIBUTE_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,39}");
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_TEXT_LENGTH = 200;
 
@@ -181,8 +182,12 @@ final class ReportProcessor {
         Set<String> all = new HashSet<>(known);
         all.addAll(values.keySet());
         return all.size() <= MAX_ATTRIBUTES
-                && values.keySet().stream().allMatch(ATTRIBUTE_NAME.asMatchPredicate())
+                && values.keySet().stream().allMatch(ReportProcessor::isValidName)
                 && known.addAll(all);
+    }
+
+    static boolean isValidName(String attribute) {
+        return ATTRIBUTE_NAME.matcher(attribute).matches() && !NgsiVocabulary.isReserved(attribute);
     }
 
     private static boolean isValidValue(Object value) {

@@ -135,6 +135,13 @@ public final class NgsiVocabulary {
         return JsonLdContext.toIri(name);
     }
 
+    /** Returns whether a reading with this name would hide an entity's identity, position or links. */
+    public static boolean isReserved(String attribute) {
+        return List.of("id", "type", CityVocabulary.NAME, CityVocabulary.LOCATION)
+                        .contains(attribute)
+                || TOPOLOGY_ATTRIBUTES.contains(attribute);
+    }
+
     /** Returns the name of the attribute that holds the desired value, such as {@code desiredProgramme}. */
     static String desiredName(String attribute) {
         return "desired" + Character.toUpperCase(attribute.charAt(0)) + attribute.substring(1);

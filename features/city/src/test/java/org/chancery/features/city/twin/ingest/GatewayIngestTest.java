@@ -190,6 +190,10 @@ class GatewayIngestTest {
                         "starts with a slash",
                         "{'device':'/id','values':{'a':{'path':'/a','factor':2}}}",
                         "path and scale",
+                        "{'device':'/id','values':{'location':'/a'}}",
+                        "location cannot be the name of a reading",
+                        "{'device':'/id','values':{'observes':'/a'}}",
+                        "observes cannot be the name of a reading",
                         "{'devise':'/id'}",
                         "its members are")
                 .forEach((mapping, error) -> assertThat(
