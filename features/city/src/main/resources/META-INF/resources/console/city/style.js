@@ -89,8 +89,10 @@ export function layers(element, flat) {
     layer('households', 'circle', 'layer', ['all', shaped('Point'), ['has', 'personal']], { 'circle-color': none, 'circle-radius': sized(1.5) }),
     layer('points', 'circle', 'layer', ['all', shaped('Point'), ['!', ['has', 'personal']]], {
       'circle-color': graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], c.paper, c.paper, none),
-      // a trusted detector adds nothing to its road's colour
-      'circle-radius': sized(['case', is('Detector'), graded(1.6, 1.6, 1.6, 1.6, 3.6, 2.4, 1.5), ['*', ['match', ['get', 'type'], ['AirStation', 'Signal', 'Sign'], 1.6, 1], graded(2.4, 3.8, 5.2, 6, 3.6, 2.4, 1.5)]]),
+      'circle-radius': sized(['match', ['get', 'type'],
+        'Detector', graded(1.6, 1.6, 1.6, 1.6, 3.6, 2.4, 1.5), // a trusted one adds nothing to its road's colour
+        ['AirStation', 'Signal', 'Sign'], graded(3.8, 6.1, 8.3, 9.6, 5.8, 5.8, 5.8), // operators select these before they report
+        graded(2.4, 3.8, 5.2, 6, 3.6, 2.4, 1.5)]),
       'circle-stroke-color': graded(c.paper, c.paper, c.paper, ['case', is('Detector'), c.paper, c.ink], c.ink, none, none),
       'circle-stroke-width': sized(['case', is('Detector'), graded(1, 1, 1, 1, 2, 1.2, 0), graded(0.5, 0.8, 1, 2, 2, 1.2, 0)]),
     }),

@@ -211,17 +211,20 @@ class CityEntityPanel extends CityDetailPanel {
             if (attribute instanceof EntityAttribute.Property property && !name.equals(CityVocabulary.NAME)) {
                 details.addItem(formatter.attribute(name), formatter.value(name, property.value()));
             } else if (attribute instanceof EntityAttribute.Relationship link) {
-                details.addItem(
-                        formatter.attribute(name),
-                        Widgets.box(
-                                "city-places",
-                                link.objects().stream()
-                                        .limit(MAX_LINKS)
-                                        .map(view::entityLink)
-                                        .toArray(Component[]::new)));
+                details.addItem(formatter.attribute(name), linkList(view, link.objects()));
             }
         });
         details.addItem(view.t("city.entity.id"), new Code(feature.id()));
         return new Div(new H3(view.t("city.entity.described")), details);
+    }
+
+    private static Div linkList(CityViewModel view, List<String> ids) {
+        Div links = Widgets.box(
+                "city-places",
+                ids.stream().limit(MAX_LINKS).map(view::entityLink).toArray(Component[]::new));
+        if (ids.size() > MAX_LINKS) {
+            links.add(Widgets.span("hint", view.t("city.evidence.more", ids.size() - MAX_LINKS)));
+        }
+        return links;
     }
 }
