@@ -318,6 +318,7 @@
           <systemPropertyVariables>
             <chancery.fork>fork-${surefire.forkNumber}</chancery.fork>
             <chancery.tools.declared>true</chancery.tools.declared>
+            <chancery.reports>${test.reports}</chancery.reports>
           </systemPropertyVariables>
           <groups>${test.tags}</groups>
           <reportsDirectory>${test.reports}/integration</reportsDirectory>
@@ -379,6 +380,7 @@
             <systemPropertyVariables>
               <!-- Tool.path() rejects a tool that the running test has not declared with @Requires. -->
               <chancery.tools.declared>true</chancery.tools.declared>
+              <chancery.reports>${test.reports}</chancery.reports>
             </systemPropertyVariables>
             <groups>${test.tags}</groups>
             <reportsDirectory>${test.reports}/unit</reportsDirectory>

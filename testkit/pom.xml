@@ -12,10 +12,15 @@
   <description>Test suites, required tools, seeds and the run summary, shared by the tests of all modules.</description>
 
   <dependencies>
-    <!-- Provided: every module has both for its tests, and the benchmarks use this module without them. -->
+    <!-- Provided: every module has these for its tests, and the benchmarks use this module without them. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
