@@ -15,6 +15,7 @@
     <start-class>org.chancery.cli.ChanceryCommand</start-class>
     <!-- The SBOM is slow to create, so only "./chancery dist" and its test ask for it. -->
     <cyclonedx.skip>true</cyclonedx.skip>
+    <graaljs.groups>org.graalvm.js,org.graalvm.polyglot,org.graalvm.regex,org.graalvm.sdk,org.graalvm.shadowed,org.graalvm.truffle</graaljs.groups>
   </properties>
 
   <dependencies>
@@ -154,6 +155,28 @@
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
+        <configuration>
+          <excludeGroupIds>${graaljs.groups}</excludeGroupIds>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Becomes lib/features/attestations, from which that feature loads GraalJS when it needs it. -->
+            <id>graaljs</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>org.graalvm</includeGroupIds>
+              <includeScope>runtime</includeScope>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}/features/attestations</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

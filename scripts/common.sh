@@ -60,7 +60,8 @@ test_sources() {
 install_app() {
   mkdir -p "$1" && cp -R "$app_module/src/main/bin" "$1/bin" &&
     "$JAVA_HOME/bin/java" -Djarmode=tools -jar "$app_module"/target/*-"$version".jar extract \
-      --destination "$1/lib" --application-filename chancery.jar --libraries dependencies >/dev/null
+      --destination "$1/lib" --application-filename chancery.jar --libraries dependencies >/dev/null &&
+    cp -R "$app_module/target/features" "$1/lib/features"
 }
 
 # Whether the build is newer than all sources, including the engine's test fixtures, which benchmarks use.

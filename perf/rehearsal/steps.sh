@@ -29,7 +29,7 @@ install_releases() {
   tar -xzf "$distribution" -C current --strip-components=1
   cp -a current next
   next_schema=$(for jar in next/lib/dependencies/*.jar; do unzip -Z1 "$jar"; done |
-    sed -n 's|^org/chancery/engine/schema/.*/version-\(.*\)\.sql$|\1|p' | sort -n | awk 'END { print $1 + 1 }')
+    sed -n 's|^org/chancery/engine/schema/core/version-\(.*\)\.sql$|\1|p' | sort -n | awk 'END { print $1 + 1 }')
   cat >"patch/$schema/version-$next_schema.sql" <<'SQL'
 create table CH_REHEARSAL (ID_ varchar(64) not null primary key);
 alter table ACT_RU_TASK add column REHEARSAL_ varchar(64);

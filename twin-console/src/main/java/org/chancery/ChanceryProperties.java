@@ -17,6 +17,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param data directory for the voters' logs and the engine database
  * @param origin name of the log and first line of every checkpoint; must not change once the log has an entry
+ * @param features the node's features, separated by commas, such as {@code registers,reports}; {@code all} means every
+ *     installed one. A feature that the ledger has enabled cannot be left out again.
  * @param zone the office's time zone, used to display times and count legal days
  * @param calendars directory of custom holiday calendars, one file per year, which override the bundled ones; default
  *     {@code calendars} in the data directory, if it exists
@@ -44,6 +46,7 @@ import org.springframework.util.unit.DataSize;
 public record ChanceryProperties(
         @DefaultValue("data") Path data,
         @DefaultValue("chancery.local/main") String origin,
+        @DefaultValue("all") Set<String> features,
         @DefaultValue("Asia/Shanghai") ZoneId zone,
         @DefaultValue("") Path calendars,
         @DefaultValue Voters voters,

@@ -69,10 +69,16 @@ public interface ClusterNodeService {
     /**
      * Schema versions (ADR 0030).
      *
-     * @param inForce the active version according to the ledger
+     * @param inForce the active version of the engine's schema according to the ledger
      * @param newest the latest version this node supports; the change {@code upgrade N} activates it
+     * @param upgrades the changes that activate what this node has and the ledger does not, such as {@code enable voting}
      */
-    record Version(int inForce, int newest) {}
+    record Version(int inForce, int newest, List<String> upgrades) {
+
+        public Version {
+            upgrades = List.copyOf(upgrades);
+        }
+    }
 
     /** @param decided who confirmed or declined it */
     record ChangeRequest(String number, List<String> changes, State state, Step proposed, Optional<Step> decided) {

@@ -5,7 +5,8 @@ import java.util.Set;
 
 /**
  * A feature that extends the engine (ADR 0057). It is installed if a jar on the class path names it in
- * {@code META-INF/services/org.chancery.engine.EngineModule}. All nodes of a cluster must have the same modules.
+ * {@code META-INF/services/org.chancery.engine.EngineModule}. It runs once a node lists it and the
+ * ledger enables it; see {@link EngineModules}.
  *
  * <p>A module implements the extensions that it needs: {@link org.chancery.engine.module.ServiceExtension},
  * {@link org.chancery.engine.persistence.CaseExtension} and {@link org.chancery.engine.scenario.ScenarioExtension}. One
@@ -18,6 +19,19 @@ public interface EngineModule {
      * {@code org/chancery/engine/schema/ID/version-1.sql}, if present, creates them.
      */
     String id();
+
+    /** Returns the ids of the features without which this one cannot run. */
+    default Set<String> requiredFeatures() {
+        return Set.of();
+    }
+
+    /**
+     * Returns the package below which all of a feature's services, beans and routes are: by default that of this class,
+     * without a final {@code .engine}.
+     */
+    default String packageName() {
+        return getClass().getPackageName().replaceFirst("\\.engine$", "");
+    }
 
     /** Returns the base names of the bundles with the module's error messages and screen texts. */
     default List<String> messageBundles() {

@@ -45,7 +45,8 @@ public record ModelFiles(SortedMap<String, String> texts) {
     /** Returns whether the file is for an installed {@linkplain EngineModule#declarationSuffixes module}. */
     public static boolean isDeclaration(String name) {
         return !name.startsWith(".")
-                && EngineModules.collect(EngineModule::declarationSuffixes).stream()
+                && EngineModules.installed().stream() // so that the file is refused, not dropped, without its feature
+                        .flatMap(module -> module.declarationSuffixes().stream())
                         .anyMatch(name::endsWith);
     }
 

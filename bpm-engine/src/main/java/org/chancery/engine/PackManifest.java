@@ -12,7 +12,7 @@ import java.util.Set;
  * The optional file {@code pack.json} of a service.
  *
  * @param process the key of the main process
- * @param modules the ids of the {@linkplain EngineModule modules} that must be installed
+ * @param modules the ids of the {@linkplain EngineModule modules} that must be enabled
  * @param services the keys of the processes that must be deployed first
  */
 public record PackManifest(String process, List<String> modules, List<String> services) {
@@ -50,7 +50,8 @@ public record PackManifest(String process, List<String> modules, List<String> se
         return list.valueStream().map(JsonNode::asText).toList();
     }
 
+    /** Returns the needed modules that this node does not list. */
     public List<String> missingModules() {
-        return modules.stream().filter(id -> !EngineModules.isInstalled(id)).toList();
+        return modules.stream().filter(id -> !EngineModules.isListed(id)).toList();
     }
 }

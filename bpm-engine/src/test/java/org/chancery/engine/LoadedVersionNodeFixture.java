@@ -24,6 +24,7 @@ import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -59,7 +60,7 @@ public final class LoadedVersionNodeFixture implements VersionedNode {
     /** Returns the service with a model that differs in each product version. */
     private static ServiceBundle service() {
         ServiceBundle licence = LicenceBundles.bundle();
-        String comment = "<!-- " + SchemaVersions.BUNDLED.latest() + " -->";
+        String comment = "<!-- " + SchemaVersions.of(SchemaModules.CORE).latest() + " -->";
         Map<String, byte[]> files = new HashMap<>(licence.resources());
         files.replaceAll((name, file) -> name.endsWith(".bpmn")
                 ? (new String(file, StandardCharsets.UTF_8) + comment).getBytes(StandardCharsets.UTF_8)

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -19,7 +20,7 @@ import org.chancery.ledger.SubjectKeyStore;
 /** Loads a second copy of the engine, with one more schema version and an Operaton that requires it. */
 final class NextVersionClassLoader extends URLClassLoader {
 
-    static final int VERSION = SchemaVersions.BUNDLED.latest() + 1;
+    static final int VERSION = SchemaVersions.of(SchemaModules.CORE).latest() + 1;
 
     /** The new table and columns are named so that they sort before all others. */
     private static final String CHANGES = """

@@ -2,6 +2,8 @@ package org.chancery.ledger;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A cluster change that two administrators approve. They sign the complete lines, so nothing can be swapped between
@@ -13,12 +15,16 @@ import java.util.Optional;
  *   <li>{@code remove voter-2}
  *   <li>{@code role voter-2 standby}, or another {@link NodeRole}
  *   <li>{@code upgrade 2}: activates this version of the engine schema
+ *   <li>{@code upgrade voting 2}: the same for a module's schema
+ *   <li>{@code enable voting}: activates the first version of a module
  * </ul>
  * A change is one line, or an addition and a removal, in which case the old node leaves once the new one votes.
  *
  * @param list version of the node list it applies to; the change is stale once another has been applied
  */
 public record MembershipChange(long list, List<String> changes) {
+
+    private static final Pattern UPGRADE = Pattern.compile("upgrade (?:([a-z][a-z0-9-]{0,31}) )?([1-9]\\d{0,3})");
 
     public MembershipChange {
         changes = List.copyOf(changes);
@@ -30,9 +36,17 @@ public record MembershipChange(long list, List<String> changes) {
     }
 
     /** Returns the target schema version, if this is an upgrade. */
-    public Optional<Integer> upgrade() {
-        return Optional.of(text())
-                .filter(line -> line.matches("upgrade [1-9]\\d{0,3}"))
-                .map(line -> Integer.valueOf(line.split(" ")[1]));
+    public Optional<Upgrade> upgrade() {
+        Matcher line = UPGRADE.matcher(text().replaceFirst("\\Aenable (\\S+)\\z", "upgrade $1 1"));
+        return line.matches()
+                ? Optional.of(new Upgrade(Optional.ofNullable(line.group(1)), Integer.parseInt(line.group(2))))
+                : Optional.empty();
     }
+
+    /**
+     * A schema version to activate.
+     *
+     * @param module empty for the engine itself
+     */
+    public record Upgrade(Optional<String> module, int version) {}
 }

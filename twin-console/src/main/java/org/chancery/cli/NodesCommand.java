@@ -16,7 +16,8 @@ final class NodesCommand {
     private static final String PROPOSALS = NODES + "/proposals";
     private static final String NUMBER_HELP = "The proposal's number.";
     private static final String CHANGE_HELP = "One quoted change: the line printed by `join`, `remove voter-N`,"
-            + " `role voter-N engine|standby|log-only` or `upgrade VERSION`. Add and remove together to replace a node.";
+            + " `role voter-N engine|standby|log-only`, `enable FEATURE` or `upgrade [MODULE] VERSION`."
+            + " Add and remove together to replace a node.";
 
     @Mixin
     private final NodeApiClient client;
@@ -80,6 +81,7 @@ final class NodesCommand {
                 "nodes.version",
                 version.path("inForce").asInt(),
                 version.path("newest").asInt());
+        version.path("upgrades").forEach(change -> terminal.print("nodes.upgrade", change.asString()));
         for (JsonNode proposal : overview.path("proposals")) {
             terminal.out().println();
             terminal.print(

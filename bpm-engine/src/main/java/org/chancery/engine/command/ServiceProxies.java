@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.EngineServices;
 import org.chancery.engine.Permission;
 
@@ -42,6 +44,7 @@ public final class ServiceProxies implements EngineServices {
             if (method.getDeclaringClass() == Object.class) {
                 return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(service);
             }
+            requireEnabled(service, method);
             List<Object> values = arguments == null ? List.of() : Arrays.asList(arguments);
             if (method.isDefault()) {
                 // A cross-shard override may read the shards before it calls any of them.
@@ -52,6 +55,16 @@ public final class ServiceProxies implements EngineServices {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             return chain.invoke(new ServiceCall(service, method, values));
+        });
+    }
+
+    /** The node's own calls pass, so that it can start. The gate still rejects their rows. */
+    private static void requireEnabled(Class<?> service, Method method) {
+        EngineModules.findPendingOwner(service).ifPresent(feature -> {
+            Permission permission = method.getAnnotation(Permission.class);
+            if (permission == null || permission.value() != Permission.Check.NODE) {
+                throw new EngineException.NotPermitted("nodes.not-enabled", Map.of("feature", feature));
+            }
         });
     }
 }

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineModules;
 
 /**
  * Decides and records one shard's disclosures of personal and closed data. Code that hands such data to anyone checks the
@@ -64,8 +65,9 @@ public final class DisclosureGate {
         }
     }
 
-    public void install(Supplier<Session> rules) {
-        sessions = rules;
+    /** Installs a module's rules, which apply once it is enabled. */
+    public void install(String module, Supplier<Session> rules) {
+        sessions = () -> EngineModules.isEnabled(module) ? rules.get() : new Unrecorded();
     }
 
     /**

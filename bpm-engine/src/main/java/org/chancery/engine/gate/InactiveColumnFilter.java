@@ -9,6 +9,7 @@ import java.util.ListIterator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.rowimage.TableDefinition;
 
@@ -33,7 +34,7 @@ final class InactiveColumnFilter {
         if (images.stream().noneMatch(image -> hasInactiveColumns(image, SchemaVersions.FIRST))) {
             return;
         }
-        int activeVersion = ActiveSchemaVersion.of(connection);
+        int activeVersion = ActiveSchemaVersion.of(connection, SchemaModules.CORE);
         for (ListIterator<RowImage> iterator = images.listIterator(); iterator.hasNext(); ) {
             RowImage image = iterator.next();
             if (hasInactiveColumns(image, activeVersion) && image.table().since() <= activeVersion) {

@@ -109,7 +109,7 @@ public final class LedgerRecordFactory {
                 transaction.restored(),
                 transaction.archived(),
                 transaction.history());
-        ActiveSchemaVersion.require(connection, part.version());
+        ActiveSchemaVersion.require(connection, part.versions());
         Map<String, Object> members = header(id, kind, term, time);
         members.putAll(transitions.commonMembers());
         // A step that signals other cases is still its actor's step in the first case.
@@ -143,11 +143,10 @@ public final class LedgerRecordFactory {
     /**
      * Creates the genesis record, which contains all rows of the newly created schema.
      *
-     * @param upgrade the result of {@link ActiveSchemaVersion#upgradeTo}; a ledger may start at a later schema version
+     * @param modules the result of {@link ActiveSchemaVersion#initialize}
      */
-    public LedgerEntry createGenesis(List<RowImage> rows, Optional<Map<String, Object>> upgrade, long term) {
-        Map<String, Object> created = new TreeMap<>(Map.of("type", "schema-created", "schema", schema.toString()));
-        upgrade.ifPresent(created::putAll);
+    public LedgerEntry createGenesis(List<RowImage> rows, List<Map<String, Object>> modules, long term) {
+        Map<String, Object> created = Map.of("type", "schema-created", "schema", schema.toString(), "modules", modules);
         UUID id = UUID.randomUUID();
         return toEntry(
                 id,

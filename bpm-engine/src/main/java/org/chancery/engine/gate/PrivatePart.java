@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
@@ -73,12 +74,10 @@ public record PrivatePart(
         return byRoot.values().stream().flatMap(List::stream);
     }
 
-    /** Returns the oldest schema version that can hold the rows. Its fingerprint is written to the header. */
-    int version() {
+    /** Returns the oldest schema version that can hold the rows, for each module that has any. */
+    Map<String, Integer> versions() {
         return Stream.concat(imagesWithHistory(), Stream.concat(restored.stream(), flatten(archived)))
-                .mapToInt(RowImage::version)
-                .max()
-                .orElse(SchemaVersions.FIRST);
+                .collect(Collectors.toMap(image -> image.table().id().module(), RowImage::version, Math::max));
     }
 
     byte[] encode(GatedSchema schema, long micros) {
@@ -97,7 +96,8 @@ public record PrivatePart(
         byte[] packed = PrivatePartCompression.compress(writer.toBytes());
         return ByteBuffer.allocate(HEADER + packed.length)
                 .put(PrivatePartCompression.FORMAT)
-                .put(schema.moduleFingerprint(SchemaModules.CORE, version()))
+                .put(schema.moduleFingerprint(
+                        SchemaModules.CORE, versions().getOrDefault(SchemaModules.CORE, SchemaVersions.FIRST)))
                 .putLong(micros)
                 .put(packed)
                 .array();

@@ -154,7 +154,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
             BusinessTransition approved = transition(ClusterMembership.CHANGE_TYPE);
             members.forEach(approved::with);
             CaseEventRecorder.annotate(connection, approved);
-            proposal.change().upgrade().ifPresent(version -> upgrader.upgradeTo(connection, version));
+            proposal.change().upgrade().ifPresent(upgrade -> upgrader.activate(connection, upgrade));
         });
     }
 

@@ -71,6 +71,10 @@ final class DeploymentValidator {
 
     /** @throws EngineException.NotPermitted if some nodes do not support these models yet */
     List<Finding> errors() {
+        List<Finding> missingFeatures = applyRules(List.of(new RequiredFeatureRule(resources)));
+        if (!missingFeatures.isEmpty()) {
+            return missingFeatures; // most other findings would only follow from these
+        }
         List<Finding> findings = new ArrayList<>(readErrors);
         findings.addAll(applyRules(ModelRuleChecker.RULES));
         findings.addAll(applyRules(List.of(new StartMessageRule(DeploymentValidator::findProcessStartedBy))));
@@ -109,11 +113,11 @@ final class DeploymentValidator {
     }
 
     private void forEachModule(BiConsumer<DeploymentExtension, DeploymentExtension.Pack> action) {
-        EngineModules.implementing(DeploymentExtension.class).forEach(module -> action.accept(module, pack()));
+        EngineModules.enabled(DeploymentExtension.class).forEach(module -> action.accept(module, pack()));
     }
 
     private boolean allowsPersonalInput(TemplateTask task, String input) {
-        return EngineModules.implementing(DeploymentExtension.class).stream()
+        return EngineModules.enabled(DeploymentExtension.class).stream()
                 .anyMatch(module -> module.allowsPersonalInput(connection(), pack(), task, input));
     }
 

@@ -158,7 +158,7 @@ public final class ModelRuleChecker {
             findings.addAll(subjects.check(name, form));
             form.allFields()
                     .filter(field -> field.lookup().isPresent()
-                            && EngineModules.implementing(LookupExtension.class).isEmpty())
+                            && EngineModules.enabled(LookupExtension.class).isEmpty())
                     .forEach(field -> findings.add(new Finding(name, field.key(), "form.lookup-module", Map.of())));
             form.allFields()
                     .filter(field -> field.check().isPresent()

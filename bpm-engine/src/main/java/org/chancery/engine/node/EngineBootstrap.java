@@ -305,7 +305,7 @@ public final class EngineBootstrap {
         DefaultSideLedgerAdminService ledgers =
                 new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
         SchemaUpgrader upgrades =
-                new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersion);
+                new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersions);
         searchIndexer.initialize(models.files());
         List<Runnable> leaderTasks = new ArrayList<>(List.of(
                 upgrades,
@@ -381,7 +381,7 @@ public final class EngineBootstrap {
                 tasks);
         registerCasework(context, rights, prefetcher);
         registerProcessAdmin(context, certifications);
-        EngineModules.implementing(ServiceExtension.class).forEach(module -> module.register(context));
+        EngineModules.implementing(ServiceExtension.class).forEach(module -> register(module, context, leaderTasks));
 
         return new Components(
                 services,
@@ -392,6 +392,19 @@ public final class EngineBootstrap {
                 // new models may call handlers that nodes on the previous release do not have
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models);
+    }
+
+    /** The background tasks of a feature start once it is enabled. */
+    private static void register(ServiceExtension module, ModuleContext context, List<Runnable> leaderTasks) {
+        int first = leaderTasks.size();
+        module.register(context);
+        if (!EngineModules.isEnabled(module.id())) {
+            leaderTasks.subList(first, leaderTasks.size()).replaceAll(task -> () -> {
+                if (EngineModules.isEnabled(module.id())) {
+                    task.run();
+                }
+            });
+        }
     }
 
     private boolean isListed(TransactionRunner transactions, String source, String key) {

@@ -63,6 +63,7 @@ import org.chancery.engine.recovery.GenesisInitializer;
 import org.chancery.engine.recovery.NodeDatabase;
 import org.chancery.engine.recovery.OfflineConformanceCheck;
 import org.chancery.engine.recovery.OfflineDatabaseRepair;
+import org.chancery.engine.recovery.PendingFeatureMonitor;
 import org.chancery.engine.recovery.RecoveryCoordinator;
 import org.chancery.engine.recovery.SchemaInstaller;
 import org.chancery.engine.recovery.SnapshotBootstrap;
@@ -110,7 +111,7 @@ public final class EngineNode implements Engine {
         ledger.messaging().ifPresent(members -> members.setSupportedFormat(LedgerRecordFactory.VERSION));
         NodeDatabase.Prepared ready = NodeDatabase.prepare(
                 config.database(),
-                opened -> new GenesisInitializer(new SchemaInstaller(), config.recordKey(), shard.initialVersion())
+                opened -> new GenesisInitializer(new SchemaInstaller(), config.recordKey(), shard.initialVersions())
                         .prepare(config.nodeId(), opened, ledger, config.clock(), failpoints, TIMEOUT_MILLIS));
         database = ready.database();
         gate = ready.gate();
@@ -119,8 +120,10 @@ public final class EngineNode implements Engine {
         try {
             config.stateDirectory().ifPresent(directory -> gate.projection().start(directory.resolve("cases.sqlite")));
             SnapshotBootstrap.run(config, ledger, database, gate);
+            PendingFeatureMonitor.requireSupported(database);
             recovery.start();
             recovery.awaitServing(TIMEOUT_MILLIS);
+            boolean newFeatures = shard.isMain() && PendingFeatureMonitor.start(ledger, gate, database);
             EngineBootstrap bootstrap = new EngineBootstrap(config, new EngineSubjectKeyStore(keys), shard);
             StartupRetry retry = new StartupRetry(gate, TIMEOUT_MILLIS);
             ProcessEngineConfigurationImpl settings = retry.get(() -> buildProcessEngine(config, bootstrap));
@@ -151,7 +154,7 @@ public final class EngineNode implements Engine {
                 return true;
             }));
             boolean standby = isStandby(recovery.availability());
-            if (!config.backgroundDeployment()) {
+            if (!config.backgroundDeployment() || newFeatures) { // a single node enables them before anyone asks
                 awaitDeployment();
             }
             recovery.attach(new LeaderLifecycle(

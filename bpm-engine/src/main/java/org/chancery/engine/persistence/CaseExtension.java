@@ -14,9 +14,9 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 /** A module that observes cases or restricts access to them. Unless noted, methods run in the case's transaction. */
 public interface CaseExtension extends EngineModule {
 
-    /** Returns the installed modules with this extension. */
+    /** Returns the enabled modules with this extension. */
     static List<CaseExtension> installed() {
-        return EngineModules.implementing(CaseExtension.class);
+        return EngineModules.enabled(CaseExtension.class);
     }
 
     /** Returns the module's tables whose rows are archived with their case. */

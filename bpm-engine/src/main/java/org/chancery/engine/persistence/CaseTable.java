@@ -3,6 +3,7 @@ package org.chancery.engine.persistence;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineModules;
 
 /**
  * A table whose rows belong to a case and are archived with it. Read them only after
@@ -48,7 +49,8 @@ public record CaseTable(String name, String column, boolean byRoot, Optional<Str
     public static List<CaseTable> all() {
         return Stream.concat(
                         CORE.stream(),
-                        CaseExtension.installed().stream().flatMap(module -> module.caseTables().stream()))
+                        EngineModules.implementing(CaseExtension.class).stream()
+                                .flatMap(module -> module.caseTables().stream()))
                 .toList();
     }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongFunction;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.projection.CaseProjection.LeafChanges;
 import org.chancery.engine.projection.CaseProjection.Query;
 import org.chancery.engine.rowimage.RowImage;
@@ -36,7 +37,6 @@ import org.sqlite.SQLiteConfig;
  */
 final class ProjectionFile implements AutoCloseable {
 
-    private static final List<String> SCHEMA = SchemaModules.projectionStatements();
 
     private static final int MAX_IDLE_READERS = 4;
     private static final long MAX_IDLE_WAL_BYTES = 4L << 20;
@@ -75,6 +75,8 @@ final class ProjectionFile implements AutoCloseable {
             writer.setAutoCommit(false);
             if (readSchema(writer).isEmpty()) {
                 createSchema(writer);
+            } else {
+                createFeatureTables(writer);
             }
             requireExpectedSchema(writer);
             try (Statement statement = writer.createStatement();
@@ -121,10 +123,26 @@ final class ProjectionFile implements AutoCloseable {
 
     private static void createSchema(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            for (String sql : SCHEMA) {
-                statement.execute(sql);
+            for (String module : SchemaModules.builtIn()) {
+                for (String sql : SchemaModules.projectionStatements(module)) {
+                    statement.execute(sql);
+                }
             }
             statement.execute("create table POSITION (ID_ integer primary key, SIZE_ integer, HASH_ blob)");
+        }
+        createFeatureTables(connection);
+    }
+
+    /** A newly listed feature has no rows yet. If someone dropped a table with rows, the hash reveals it. */
+    private static void createFeatureTables(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            for (String feature : SchemaModules.features()) {
+                if (EngineModules.isListed(feature)) {
+                    for (String sql : SchemaModules.projectionStatements(feature)) {
+                        statement.execute(sql.replaceFirst("(?i)^create (table|(unique )?index)", "$0 if not exists"));
+                    }
+                }
+            }
         }
     }
 

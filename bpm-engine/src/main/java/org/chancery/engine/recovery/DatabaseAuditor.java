@@ -148,8 +148,9 @@ public final class DatabaseAuditor {
         try (RebuiltDatabase rebuilt = RebuiltDatabase.of(ledger, expected)) {
             GatedSchema schema = rebuilt.schema();
             DatabaseComparator comparison = new DatabaseComparator(rebuilt.connection(), snapshot, tables);
-            int activeVersion = ActiveSchemaVersion.of(rebuilt.connection());
+            Map<String, Integer> active = ActiveSchemaVersion.all(rebuilt.connection());
             for (TableDefinition table : schema.tables()) {
+                int activeVersion = active.getOrDefault(table.id().module(), 0);
                 TableDefinition definition = expectedDefinition(table, activeVersion, tables);
                 if (!definition.columns().isEmpty()) {
                     comparison.compare(definition);
@@ -171,7 +172,7 @@ public final class DatabaseAuditor {
         }
     }
 
-    /** A database from an older release needs only the active version's columns. Key columns precede added ones. */
+    /** A database needs only the active version's columns, if any. Key columns precede added ones. */
     private static TableDefinition expectedDefinition(TableDefinition table, int activeVersion, LiveSchema live) {
         int version = table.columns().stream()
                 .filter(column -> live.columns(table.name()).contains(column.name()))

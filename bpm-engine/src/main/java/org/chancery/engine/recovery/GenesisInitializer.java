@@ -16,7 +16,7 @@ import org.chancery.engine.gate.CommitGate;
 import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
-import org.chancery.engine.rowimage.SchemaVersions;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
@@ -36,21 +36,21 @@ public final class GenesisInitializer {
 
     private final SchemaInstaller scripts;
     private final Optional<NodeSigningKey> key;
-    private final int version;
+    private final Map<String, Integer> versions;
 
     /** For a node that does not sign its records. */
     public GenesisInitializer(SchemaInstaller scripts) {
-        this(scripts, Optional.empty(), SchemaVersions.BUNDLED.latest());
+        this(scripts, Optional.empty(), SchemaModules.latestVersions());
     }
 
     /**
      * @param key the key that signs all of the node's records
-     * @param version the schema version for a new log
+     * @param versions the modules of a new log, and their schema versions
      */
-    public GenesisInitializer(SchemaInstaller scripts, Optional<NodeSigningKey> key, int version) {
+    public GenesisInitializer(SchemaInstaller scripts, Optional<NodeSigningKey> key, Map<String, Integer> versions) {
         this.scripts = scripts;
         this.key = key;
-        this.version = version;
+        this.versions = versions;
     }
 
     /**
@@ -99,10 +99,10 @@ public final class GenesisInitializer {
             clearDatabase(connection, gate);
             return;
         }
-        Optional<Map<String, Object>> upgrade = ActiveSchemaVersion.upgradeTo(connection, version);
+        List<Map<String, Object>> modules = ActiveSchemaVersion.initialize(connection, versions);
         List<RowImage> rows = SchemaInstaller.readAllRows(connection, gate.schema());
         Optional<AppendResult> leaf =
-                append(ledger, term -> gate.records().createGenesis(rows, upgrade, term), deadline);
+                append(ledger, term -> gate.records().createGenesis(rows, modules, term), deadline);
         if (leaf.isEmpty() || leaf.get().index() != 0) {
             clearDatabase(connection, gate);
             return;

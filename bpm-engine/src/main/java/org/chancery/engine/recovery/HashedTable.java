@@ -1,6 +1,5 @@
 package org.chancery.engine.recovery;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.chancery.engine.rowimage.RowSetHash;
 import org.chancery.engine.rowimage.TableDefinition;
@@ -37,19 +36,13 @@ final class HashedTable {
 
     /** Returns whether the stored rows still match the hash. */
     boolean matchesHash() {
-        RowSetHash recomputed = new RowSetHash();
-        map.values().forEach(recomputed::add);
-        return recomputed.equals(hash);
+        return computeHash().equals(hash);
     }
 
-    /** Reads this table's hash from those saved under the schema version, and returns whether the rows match it. */
-    boolean restoreHash(int version, ByteBuffer saved) {
-        if (table.since() > version) {
-            return map.isEmpty();
-        }
-        byte[] savedHash = new byte[RowSetHash.LENGTH];
-        saved.get(savedHash);
-        hash = RowSetHash.of(savedHash);
-        return matchesHash();
+    /** Returns the hash of the stored rows. */
+    RowSetHash computeHash() {
+        RowSetHash computed = new RowSetHash();
+        map.values().forEach(computed::add);
+        return computed;
     }
 }

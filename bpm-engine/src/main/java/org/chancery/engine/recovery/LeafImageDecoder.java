@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.chancery.engine.StartupException;
+import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.rowimage.GatedSchema;
@@ -93,7 +95,7 @@ final class LeafImageDecoder {
             }
             String kind = root.path("kind").asText();
             if (kind.equals("schema") || kind.equals("genesis")) {
-                root.path("transitions").forEach(transition -> requireSupportedSchema(leaf, transition));
+                requireSupportedSchema(leaf, root);
             }
             return kind;
         } catch (IOException e) {
@@ -101,12 +103,42 @@ final class LeafImageDecoder {
         }
     }
 
-    private static void requireSupportedSchema(Leaf leaf, JsonNode transition) {
-        int version = transition.path("to").asInt();
-        if (transition.has("to")
-                && !SchemaVersions.BUNDLED.supports(
-                        version, transition.path("hash").asText())) {
-            throw LedgerDivergenceException.unknownSchema(leaf.index(), version);
+    /** Returns the modules of which a record of kind {@code schema} activates a version; none for other kinds. */
+    static List<String> readUpgradedModules(Leaf leaf) {
+        try {
+            JsonNode root = JSON.readTree(leaf.publicPart());
+            return root.path("kind").asText().equals("schema")
+                    ? root.findValues("module").stream().map(JsonNode::asText).toList()
+                    : List.of();
+        } catch (IOException e) {
+            throw LedgerDivergenceException.unreadable(leaf.index(), e);
+        }
+    }
+
+    private static void requireSupportedSchema(Leaf leaf, JsonNode record) {
+        List<String> modules = new ArrayList<>();
+        List<JsonNode> changes = new ArrayList<>();
+        for (JsonNode transition : record.path("transitions")) {
+            if (transition.has("module")) {
+                changes.add(transition);
+            } else if (transition.has("modules")) {
+                transition.get("modules").forEach(changes::add);
+            } else if (transition.path("type").asText().equals("schema-created")) {
+                modules.addAll(ActiveSchemaVersion.UNRECORDED_FEATURES);
+            }
+        }
+        changes.forEach(change -> modules.add(change.path("module").asText()));
+        try {
+            ActiveSchemaVersion.requireListed(modules);
+        } catch (StartupException missing) {
+            throw LedgerDivergenceException.missingFeature(leaf.index(), missing);
+        }
+        for (JsonNode change : changes) {
+            String module = change.path("module").asText();
+            int version = change.path("to").asInt();
+            if (!SchemaVersions.of(module).supports(version, change.path("hash").asText())) {
+                throw LedgerDivergenceException.unknownSchema(leaf.index(), module, version);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package org.chancery.engine.recovery;
 
+import org.chancery.engine.StartupException;
+
 /**
  * Thrown if the database does not match the ledger's state before a leaf, or the leaf cannot be read. Replay stops and
  * the node rejects writes. The message explains how to recover.
@@ -37,13 +39,18 @@ public final class LedgerDivergenceException extends RuntimeException {
     }
 
     /** For a record that activates a schema version unknown to this release. */
-    static LedgerDivergenceException unknownSchema(long leaf, int version) {
+    static LedgerDivergenceException unknownSchema(long leaf, String module, int version) {
         return new LedgerDivergenceException(
-                "Leaf " + leaf + " of the ledger activates version " + version + " of the schema, which this"
-                        + " release does not support; nothing is damaged or lost. The node rejects writes; start it with"
-                        + " the release of Chancery that wrote this leaf, or a newer one",
+                "Leaf " + leaf + " of the ledger activates version " + version + " of the schema of " + module
+                        + ", which this release does not support; nothing is damaged or lost. The node rejects writes;"
+                        + " start it with the release of Chancery that wrote this leaf, or a newer one",
                 leaf,
                 null);
+    }
+
+    /** For a record that enables a feature that this node does not list. */
+    static LedgerDivergenceException missingFeature(long leaf, StartupException refusal) {
+        return new LedgerDivergenceException(refusal.getMessage(), leaf, refusal);
     }
 
     private LedgerDivergenceException(String message, long leaf, Throwable cause) {

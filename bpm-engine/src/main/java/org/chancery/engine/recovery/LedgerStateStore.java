@@ -2,6 +2,7 @@ package org.chancery.engine.recovery;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -128,19 +128,19 @@ final class LedgerStateStore implements AutoCloseable {
             if (!ledger.cipher().usesLatestKey(encrypted)) {
                 return false; // a removed member could have forged it with the old key
             }
-            ByteBuffer hashes = ByteBuffer.wrap(
-                    ledger.cipher().decrypt(ledger.leaf(leaves - 1).id(), encrypted));
-            byte[] fingerprint = new byte[GatedSchema.FINGERPRINT_LENGTH];
-            hashes.get(fingerprint);
+            byte[] total = ledger.cipher().decrypt(ledger.leaf(leaves - 1).id(), encrypted);
             size = leaves;
             saved = leaves;
-            OptionalInt version = schema.versionOf(fingerprint);
-            return version.isPresent()
-                    && tables.values().stream().allMatch(rows -> rows.restoreHash(version.getAsInt(), hashes))
-                    && !hashes.hasRemaining();
+            tables.values().forEach(rows -> rows.hash = rows.computeHash());
+            return Arrays.equals(total, totalHash());
         } catch (RuntimeException unusable) { // the file may contain anything
             return false;
         }
+    }
+
+    /** Empty tables do not count, so the file stays valid when a feature or a version adds some. */
+    private byte[] totalHash() {
+        return hash().total().getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Clears the state, so that it is rebuilt from the first leaf. */
@@ -168,7 +168,7 @@ final class LedgerStateStore implements AutoCloseable {
         Runnable release = file.pinVersion();
         Map<String, Cursor<byte[], byte[]>> rows = new TreeMap<>();
         tables.forEach((name, hashed) -> rows.put(name, hashed.map.cursor(null)));
-        return new FrozenState(hash(), ledger.leaf(size - 1).id(), schema.fingerprint(), rows, release);
+        return new FrozenState(hash(), ledger.leaf(size - 1).id(), schema.snapshotFingerprint(), rows, release);
     }
 
     /** Thrown if a member's snapshot does not match the hash in the ledger. */
@@ -418,10 +418,7 @@ final class LedgerStateStore implements AutoCloseable {
         if (size == saved || !file.isPersistent()) {
             return;
         }
-        ByteBuffer hashes = ByteBuffer.allocate(GatedSchema.FINGERPRINT_LENGTH + tables.size() * RowSetHash.LENGTH)
-                .put(schema.fingerprint());
-        tables.values().forEach(rows -> hashes.put(rows.hash.bytes()));
-        byte[] encrypted = ledger.cipher().encrypt(ledger.leaf(size - 1).id(), hashes.array());
+        byte[] encrypted = ledger.cipher().encrypt(ledger.leaf(size - 1).id(), totalHash());
         file.save(ByteBuffer.allocate(Long.BYTES + encrypted.length)
                 .putLong(size)
                 .put(encrypted)

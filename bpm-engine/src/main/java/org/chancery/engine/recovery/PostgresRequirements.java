@@ -19,8 +19,8 @@ final class PostgresRequirements {
     private static final int MAJOR = 10_000;
     private static final String UTF8 = "UTF8";
 
-    /** The tables that the scripts create, by version. Computed only if a database already has tables. */
-    private static final Map<Integer, LiveSchema> EXPECTED_SCHEMAS = new ConcurrentHashMap<>();
+    /** The tables that the scripts create, by versions. Computed only if a database already has tables. */
+    private static final Map<Map<String, Integer>, LiveSchema> EXPECTED_SCHEMAS = new ConcurrentHashMap<>();
 
     private PostgresRequirements() {}
 
@@ -75,15 +75,15 @@ final class PostgresRequirements {
                     + found.tableNames().iterator().next() + "; use an empty database");
         }
         return found.findDifference(EXPECTED_SCHEMAS.computeIfAbsent(
-                        SchemaMigrator.installedVersion(connection), PostgresRequirements::expectedSchema))
+                        SchemaMigrator.installedVersions(connection), PostgresRequirements::expectedSchema))
                 .map(table -> "its table " + table + " does not match this version of Chancery; drop the database and"
                         + " recreate it, and it will be rebuilt from the ledger");
     }
 
-    private static LiveSchema expectedSchema(int version) {
+    private static LiveSchema expectedSchema(Map<String, Integer> versions) {
         try (HikariDataSource scratch = H2ConnectionPool.inMemory();
                 Connection connection = scratch.getConnection()) {
-            new SchemaInstaller().create(connection, version);
+            new SchemaInstaller().create(connection, versions);
             return LiveSchema.load(connection);
         } catch (SQLException e) {
             throw new IllegalStateException(e);

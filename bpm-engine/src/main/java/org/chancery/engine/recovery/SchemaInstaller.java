@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,15 +51,16 @@ public final class SchemaInstaller {
 
     /** @param moreTables portable DDL for additional gated tables */
     SchemaInstaller(List<String> moreTables) {
-        List<String> statements =
-                new ArrayList<>(SchemaModules.statements(SchemaVersions.FIRST).orElseThrow());
+        List<String> statements = new ArrayList<>();
+        SchemaModules.builtIn()
+                .forEach(module -> statements.addAll(SchemaVersions.of(module).statements(SchemaVersions.FIRST)));
         statements.addAll(RegisterRepository.DDL);
         statements.addAll(CasePseudonymRegistry.DDL);
         statements.addAll(moreTables);
         ownTables = List.copyOf(statements);
     }
 
-    /** Returns whether the schema is complete. The marker tables are created last. */
+    /** Returns whether the engine's own tables are complete. The marker tables are created last. */
     static boolean exists(Connection connection) throws SQLException {
         return hasTable(connection, "CH_LEAF_CASE");
     }
@@ -73,11 +75,11 @@ public final class SchemaInstaller {
 
     /** Creates every table in an empty database. */
     public void create(Connection connection) throws SQLException {
-        create(connection, SchemaVersions.BUNDLED.latest());
+        create(connection, SchemaModules.latestVersions());
     }
 
-    /** Creates the schema only up to the given version, as an older release would. */
-    void create(Connection connection, int version) throws SQLException {
+    /** Creates the schema only for the given versions of modules, as an older release would. */
+    void create(Connection connection, Map<String, Integer> versions) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
         String name = product.equals("postgresql") ? "postgres" : "h2";
         try (Statement statement = connection.createStatement()) {
@@ -94,7 +96,9 @@ public final class SchemaInstaller {
                 statement.execute(sql);
             }
         }
-        SchemaMigrator.migrate(connection, version);
+        Map<String, Integer> created = new HashMap<>();
+        SchemaModules.builtIn().forEach(module -> created.put(module, SchemaVersions.FIRST));
+        SchemaMigrator.migrate(connection, created, versions);
     }
 
     /**
@@ -173,7 +177,7 @@ public final class SchemaInstaller {
     }
 
     private static List<String> operatonStatements(String product) {
-        return SchemaVersions.BUNDLED.toBaseline(PARTS.stream()
+        return SchemaVersions.of(SchemaModules.CORE).toBaseline(PARTS.stream()
                 .flatMap(part -> SqlScript.read(OPERATON + "activiti." + product + ".create." + part + ".sql").stream())
                 .flatMap(List::stream)
                 .toList());

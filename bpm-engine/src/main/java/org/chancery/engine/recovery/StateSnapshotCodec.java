@@ -23,7 +23,7 @@ import org.h2.mvstore.Cursor;
 /**
  * Writes and reads the rows of a {@link FrozenState} as a file.
  *
- * <p>Format: {@code CHS1} and the schema fingerprint (four bytes each), then blocks with a four-byte big-endian length
+ * <p>Format: {@code CHS1} and core's schema fingerprint (four bytes each), then blocks with a four-byte big-endian length
  * prefix, then a zero length. Each block is encrypted with the group key and bound to the id of the state's last
  * record. It contains its uncompressed length (four bytes) and rows compressed with Zstandard (RFC 8878). A row
  * consists of its table name ({@link DataOutputStream#writeUTF}), its length and its bytes
@@ -116,7 +116,7 @@ final class StateSnapshotCodec {
             if (in.readInt() != FORMAT) {
                 throw new IOException("it is not a snapshot, or has an unsupported format");
             }
-            if (schema.versionOf(in.readNBytes(GatedSchema.FINGERPRINT_LENGTH)).isEmpty()) {
+            if (!schema.canReadSnapshot(in.readNBytes(GatedSchema.FINGERPRINT_LENGTH))) {
                 throw new IOException("it has an unsupported schema version");
             }
             for (int length = in.readInt(); length != 0; length = in.readInt()) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,7 +48,6 @@ public final class GatedSchema {
 
     private final Map<String, TableDefinition> byName = new TreeMap<>();
     private final List<TableDefinition> tables;
-    private final List<byte[]> fingerprints;
     private final Map<String, List<TableDefinition>> byModule;
     private final Map<String, List<byte[]>> moduleFingerprints = new TreeMap<>();
 
@@ -59,15 +57,17 @@ public final class GatedSchema {
         this.markerTables = markerTables;
         tables.forEach(table -> byName.put(table.name(), table));
         this.tables = List.copyOf(tables);
-        fingerprints = fingerprintsByVersion(this.tables);
         byModule = Stream.concat(tables.stream(), markerTables.stream())
                 .collect(Collectors.groupingBy(table -> table.id().module()));
-        byModule.forEach((module, owned) -> moduleFingerprints.put(module, fingerprintsByVersion(owned)));
+        byModule.forEach((module, owned) -> moduleFingerprints.put(module, fingerprintsByVersion(module, owned)));
     }
 
-    private static List<byte[]> fingerprintsByVersion(List<TableDefinition> tables) {
-        return IntStream.rangeClosed(SchemaVersions.FIRST, SchemaVersions.BUNDLED.latest())
-                .mapToObj(version -> computeFingerprint(tables, version))
+    private static List<byte[]> fingerprintsByVersion(String module, List<TableDefinition> tables) {
+        SchemaVersions versions = SchemaVersions.of(module);
+        return IntStream.rangeClosed(SchemaVersions.FIRST, versions.latest())
+                // A later version need not add a column, so its statements count too.
+                .mapToObj(version -> computeFingerprint(
+                        tables, version, version > SchemaVersions.FIRST ? versions.hash(version) : ""))
                 .toList();
     }
 
@@ -147,7 +147,7 @@ public final class GatedSchema {
                 if (filter.test(table)) {
                     String column = upper(rows.getString(2));
                     ColumnKind kind = ColumnKind.of(table, column, rows.getString(3));
-                    int since = SchemaVersions.BUNDLED.since(table, column);
+                    int since = SchemaVersions.of(SchemaModules.ownerOf(table)).since(table, column);
                     columns.computeIfAbsent(table, name -> new ArrayList<>())
                             .add(new TableDefinition.Column(column, kind, rows.getString(4) != null, since));
                 }
@@ -197,14 +197,14 @@ public final class GatedSchema {
         return tables;
     }
 
-    /** Returns the fingerprint of all tables and columns. Snapshots carry it. */
+    /** Returns the fingerprint of all tables and columns. */
     public byte[] fingerprint() {
-        return fingerprints.getLast().clone();
+        return computeFingerprint(tables, Integer.MAX_VALUE, "");
     }
 
-    /** Returns the fingerprint of the given version. */
-    public byte[] fingerprint(int version) {
-        return fingerprints.get(version - SchemaVersions.FIRST).clone();
+    /** Returns the fingerprint that snapshots carry. It covers only core, since nodes may list different features. */
+    public byte[] snapshotFingerprint() {
+        return moduleFingerprints.get(SchemaModules.CORE).getLast().clone();
     }
 
     /** Returns the fingerprint of one module's tables in the given version. Records carry these. */
@@ -221,22 +221,22 @@ public final class GatedSchema {
      * @throws IllegalArgumentException if the module is missing, or none of its versions has that fingerprint
      */
     public void requireModule(String module, byte[] fingerprint) {
-        if (moduleFingerprints.getOrDefault(module, List.of()).stream()
-                .noneMatch(known -> Arrays.equals(known, fingerprint))) {
+        if (!hasModule(module, fingerprint)) {
             throw new IllegalArgumentException(
                     "written under schema " + HexFormat.of().formatHex(fingerprint) + " of module '" + module
                             + "', which this node does not have");
         }
     }
 
-    /** Returns the version with this fingerprint; empty if this node cannot read its images. */
-    public OptionalInt versionOf(byte[] fingerprint) {
-        for (int i = 0; i < fingerprints.size(); i++) {
-            if (Arrays.equals(fingerprint, fingerprints.get(i))) {
-                return OptionalInt.of(SchemaVersions.FIRST + i);
-            }
-        }
-        return OptionalInt.empty();
+    private boolean hasModule(String module, byte[] fingerprint) {
+        return moduleFingerprints.getOrDefault(module, List.of()).stream()
+                .anyMatch(known -> Arrays.equals(known, fingerprint));
+    }
+
+    /** Returns whether a snapshot is of a known version. Those of release 1.0.0 carry the fingerprint of all tables. */
+    public boolean canReadSnapshot(byte[] fingerprint) {
+        return hasModule(SchemaModules.CORE, fingerprint)
+                || Arrays.equals(fingerprint, computeFingerprint(tables, SchemaVersions.FIRST, ""));
     }
 
     @Override
@@ -244,7 +244,7 @@ public final class GatedSchema {
         return "Schema " + HexFormat.of().formatHex(fingerprint()) + " (" + tables.size() + " tables)";
     }
 
-    private static byte[] computeFingerprint(List<TableDefinition> tables, int version) {
+    private static byte[] computeFingerprint(List<TableDefinition> tables, int version, String suffix) {
         StringBuilder text = new StringBuilder();
         tables.stream().filter(table -> table.since() <= version).forEach(table -> {
             text.append(table.name()).append(table.key());
@@ -253,10 +253,7 @@ public final class GatedSchema {
                     .forEach(column -> text.append(column.name() + ':' + column.kind() + ','));
             text.append('\n');
         });
-        if (version > SchemaVersions.FIRST) {
-            text.append(SchemaVersions.BUNDLED.hash(version)); // a version need not add a column
-        }
-        return Arrays.copyOf(Sha256.of(text.toString()), FINGERPRINT_LENGTH);
+        return Arrays.copyOf(Sha256.of(text + suffix), FINGERPRINT_LENGTH);
     }
 
     private static String upper(String name) {

@@ -1,19 +1,21 @@
 package org.chancery.engine.rowimage;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineModule;
 import org.chancery.engine.EngineModules;
 
 /**
  * Reads the SQL scripts of the modules that own tables: {@code org/chancery/engine/schema/MODULE/version-N.sql} (ADR
- * 0030). A module has a script only for the schema versions that change its tables. Thread-safe.
+ * 0030). Each module numbers its own versions, without gaps. Thread-safe.
  */
 public final class SchemaModules {
 
@@ -22,31 +24,43 @@ public final class SchemaModules {
 
     private static final String DIRECTORY = "org/chancery/engine/schema/";
 
-    private static final List<String> MODULES = Stream.concat(
-                    Stream.of(CORE),
-                    EngineModules.implementing(EngineModule.class).stream().map(EngineModule::id))
+    private static final List<String> INSTALLED = Stream.concat(
+                    Stream.of(CORE), EngineModules.installed().stream().map(EngineModule::id))
             .toList();
+    private static final List<String> FEATURES =
+            EngineModules.installedFeatures().stream().map(EngineModule::id).toList();
     private static final Pattern CREATE_TABLE = Pattern.compile("CREATE\\s+TABLE\\s+(\\w+)");
     private static final Map<String, String> OWNERS = findOwners();
 
     private SchemaModules() {}
 
-    /** Returns the statements of all modules for one version, core first; empty if no module has that version. */
-    public static Optional<List<String>> statements(int version) {
-        List<List<String>> scripts = MODULES.stream()
-                .flatMap(module -> readScript(module, version).stream())
-                .toList();
-        return scripts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(scripts.stream().flatMap(List::stream).toList());
+    /** Returns core and the engine's own modules, whose first versions every database has. */
+    public static List<String> builtIn() {
+        return INSTALLED.stream().filter(module -> !FEATURES.contains(module)).toList();
     }
 
-    /** Returns the statements of each module's {@code projection.sql}, which create its tables in the case projection. */
-    public static List<String> projectionStatements() {
-        return MODULES.stream()
-                .flatMap(module -> SqlScript.read(DIRECTORY + module + "/projection.sql").stream())
-                .flatMap(List::stream)
-                .toList();
+    /** Returns the installed features, listed or not. */
+    public static List<String> features() {
+        return FEATURES;
+    }
+
+    /** Returns the latest version of core and of each listed module, core first. */
+    public static Map<String, Integer> latestVersions() {
+        Map<String, Integer> latest = new LinkedHashMap<>();
+        INSTALLED.stream()
+                .filter(module -> module.equals(CORE) || EngineModules.isListed(module))
+                .forEach(module -> latest.put(module, SchemaVersions.of(module).latest()));
+        return latest;
+    }
+
+    /** Returns the statements of a module's version; empty if it has no such script. */
+    public static Optional<List<String>> statements(String module, int version) {
+        return SqlScript.read(DIRECTORY + module + "/version-" + version + ".sql");
+    }
+
+    /** Returns the statements of a module's {@code projection.sql}, which create its tables in the case projection. */
+    public static List<String> projectionStatements(String module) {
+        return SqlScript.read(DIRECTORY + module + "/projection.sql").orElse(List.of());
     }
 
     /** Returns the module that owns a table, given its name in upper case. */
@@ -54,22 +68,33 @@ public final class SchemaModules {
         return OWNERS.getOrDefault(table, CORE);
     }
 
-    private static Map<String, String> findOwners() {
-        Map<String, String> owners = new HashMap<>();
-        for (int version = SchemaVersions.FIRST; statements(version).isPresent(); version++) {
-            for (String module : MODULES) {
-                for (String sql : readScript(module, version).orElse(List.of())) {
-                    Matcher table = CREATE_TABLE.matcher(sql.toUpperCase(Locale.ROOT));
-                    if (table.lookingAt()) {
-                        owners.put(table.group(1), module);
-                    }
-                }
-            }
-        }
-        return Map.copyOf(owners);
+    /** Returns the tables that a feature's first version creates, in upper case. */
+    public static List<String> firstTables(String feature) {
+        return tablesCreatedBy(feature, SchemaVersions.FIRST).toList();
     }
 
-    private static Optional<List<String>> readScript(String module, int version) {
-        return SqlScript.read(DIRECTORY + module + "/version-" + version + ".sql");
+    /** Returns the tables that any version of a feature creates, in upper case. */
+    public static List<String> allTables(String feature) {
+        return IntStream.iterate(
+                        SchemaVersions.FIRST,
+                        version -> version == SchemaVersions.FIRST
+                                || statements(feature, version).isPresent(),
+                        version -> version + 1)
+                .boxed()
+                .flatMap(version -> tablesCreatedBy(feature, version))
+                .toList();
+    }
+
+    private static Stream<String> tablesCreatedBy(String module, int version) {
+        return statements(module, version).orElse(List.of()).stream()
+                .map(sql -> CREATE_TABLE.matcher(sql.toUpperCase(Locale.ROOT)))
+                .filter(Matcher::lookingAt)
+                .map(table -> table.group(1));
+    }
+
+    private static Map<String, String> findOwners() {
+        Map<String, String> owners = new HashMap<>();
+        INSTALLED.forEach(module -> allTables(module).forEach(table -> owners.put(table, module)));
+        return Map.copyOf(owners);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -16,9 +17,9 @@ import java.util.stream.Stream;
 import org.chancery.ledger.Sha256;
 
 /**
- * The schema versions that this release supports (ADR 0030). Each consists of the {@linkplain SchemaModules modules'}
- * scripts with that number, which never change once released. After the first version, a script may only make additions
- * that no existing row can violate:
+ * The schema versions of one module that this release supports (ADR 0030). Each is the {@linkplain SchemaModules
+ * module's} script with that number, which never changes once released. After the first version, a script may only make
+ * additions to the module's own tables that no existing row can violate:
  *
  * <ul>
  *   <li>{@code create table TABLE (…)}
@@ -37,8 +38,9 @@ public final class SchemaVersions {
             + " (VARCHAR\\(\\d+\\)|INTEGER|BIGINT|BOOLEAN|TIMESTAMP|BYTEA|DOUBLE PRECISION)");
     private static final Pattern INDEX = Pattern.compile("CREATE (UNIQUE )?INDEX (\\w+) ON (\\w+) ?\\([\\w, ]+\\)");
 
-    public static final SchemaVersions BUNDLED = new SchemaVersions(loadBundled());
+    private static final Map<String, SchemaVersions> BUNDLED = new ConcurrentHashMap<>();
 
+    private final String module;
     private final List<List<String>> changes;
 
     /** The version that added each {@code TABLE} or {@code TABLE.COLUMN}. */
@@ -51,7 +53,8 @@ public final class SchemaVersions {
      * @param changes the statements of each version, starting with version 2
      * @throws IllegalArgumentException if a statement is not purely additive
      */
-    SchemaVersions(List<List<String>> changes) {
+    SchemaVersions(String module, List<List<String>> changes) {
+        this.module = module;
         this.changes = List.copyOf(changes);
         for (int version = FIRST + 1; version <= latest(); version++) {
             for (String sql : statements(version)) {
@@ -60,9 +63,14 @@ public final class SchemaVersions {
         }
     }
 
-    private static List<List<String>> loadBundled() {
+    /** Returns the versions of a module. One without scripts has only the first. */
+    public static SchemaVersions of(String module) {
+        return BUNDLED.computeIfAbsent(module, first -> new SchemaVersions(module, loadBundled(module)));
+    }
+
+    private static List<List<String>> loadBundled(String module) {
         return IntStream.iterate(FIRST + 1, version -> version + 1)
-                .mapToObj(SchemaModules::statements)
+                .mapToObj(version -> SchemaModules.statements(module, version))
                 .takeWhile(Optional::isPresent)
                 .map(Optional::orElseThrow)
                 .toList();
@@ -75,14 +83,14 @@ public final class SchemaVersions {
         if (table.matches()) {
             added.put(table.group(1), version);
             removals.addFirst("drop table if exists " + table.group(1) + " cascade");
-        } else if (column.matches()) {
+        } else if (column.matches() && SchemaModules.ownerOf(column.group(1)).equals(module)) {
             added.put(column.group(1) + "." + column.group(2), version);
             removals.addFirst("alter table if exists " + column.group(1) + " drop column if exists " + column.group(2));
         } else if (index.matches() && (index.group(1) == null || since(index.group(3)) == version)) {
             indexes.add(index.group(2));
         } else {
-            throw new IllegalArgumentException("Version " + version + " of the schema may only add tables, columns"
-                    + " that are nullable, and indexes that existing rows cannot violate: " + sql);
+            throw new IllegalArgumentException("Version " + version + " of the schema may only add tables, nullable"
+                    + " columns of its own tables, and indexes that existing rows cannot violate: " + sql);
         }
     }
 
@@ -96,7 +104,9 @@ public final class SchemaVersions {
 
     /** Returns the statements that upgrade the previous version to this one. */
     public List<String> statements(int version) {
-        return changes.get(version - FIRST - 1);
+        return version == FIRST
+                ? SchemaModules.statements(module, FIRST).orElse(List.of())
+                : changes.get(version - FIRST - 1);
     }
 
     /**

@@ -16,7 +16,7 @@ import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.disclosure.DisclosureGate;
 import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.rowimage.SchemaVersions;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /** The shard that an engine runs. Encapsulates all differences between the main and additional shards. Thread-safe. */
@@ -64,14 +64,14 @@ public final class ShardContext {
         return replicas.require(name);
     }
 
-    /** Returns the main shard's schema version, which additional shards follow; empty for the main shard. */
-    public Optional<Integer> mainVersion() {
-        return isMain() ? Optional.empty() : Optional.of(replicas.main().read(ActiveSchemaVersion::of));
+    /** Returns the main shard's schema versions, which additional shards follow; empty for the main shard. */
+    public Optional<Map<String, Integer>> mainVersions() {
+        return isMain() ? Optional.empty() : Optional.of(replicas.main().read(ActiveSchemaVersion::all));
     }
 
-    /** Returns the schema version with which this shard's ledger starts. */
-    public int initialVersion() {
-        return mainVersion().orElse(SchemaVersions.BUNDLED.latest());
+    /** Returns the modules and schema versions with which this shard's ledger starts. */
+    public Map<String, Integer> initialVersions() {
+        return mainVersions().orElseGet(SchemaModules::latestVersions);
     }
 
     /** Applies shard-specific engine settings. Must be called last. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.EachDatabase;
@@ -101,7 +100,7 @@ class GateReplayTest extends SingleNodeFixture {
                 .createGenesis(
                         List.of(RowImage.delete(
                                 node.gate.schema().find("ACT_RU_TASK").orElseThrow(), new Object[] {"a task"})),
-                        Optional.empty(),
+                        List.of(),
                         1);
         ledger.append(elsewhere, ledger.writableTerm().orElseThrow());
         node.gate.close();

@@ -28,6 +28,7 @@ import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.BacktestService;
 import org.chancery.engine.BacktestService.Run;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineModules;
 
 /** Shows which past cases a draft would have affected. A run continues if the user leaves, and reappears on return. */
 @Route("workbench/backtest")
@@ -47,7 +48,7 @@ public class BacktestView extends AbstractDraftView {
     public BacktestView(WorkbenchContext context, Clock clock, List<ConsoleModule> modules) {
         super(DraftTab.BACKTEST, context);
         this.clock = clock;
-        this.modules = modules;
+        this.modules = EngineModules.withoutPending(modules);
         Paragraph lead = Widgets.styled(new Paragraph(t("backtest.lead")), "backtest-lead");
         Div method = new Div();
         Stream.of("taken", "verdicts", "assumed", "which", "limits")

@@ -40,6 +40,7 @@ import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.PublicCaseService;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserTaskService;
@@ -119,7 +120,9 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
         this.modulePanels =
-                modules.stream().flatMap(module -> module.casePanels().stream()).toList();
+                EngineModules.withoutPending(modules).stream()
+                        .flatMap(module -> module.casePanels().stream())
+                        .toList();
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");

@@ -17,6 +17,7 @@ import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.UserTaskService;
 
 /** Creates task panels and holds their dependencies. */
@@ -71,7 +72,7 @@ public final class TaskPanelFactory {
     }
 
     List<Component> modulePanels(String caseNumber) {
-        return modules.stream()
+        return EngineModules.withoutPending(modules).stream()
                 .flatMap(module -> module.taskPanels(caseNumber).stream())
                 .toList();
     }

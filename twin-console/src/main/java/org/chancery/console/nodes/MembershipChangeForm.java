@@ -49,10 +49,7 @@ class MembershipChangeForm extends Div {
     }
 
     private static List<String> roleAndUpgradeOptions(List<String> nodes, ClusterNodeService.Version version) {
-        List<String> lines = new ArrayList<>();
-        if (version.newest() > version.inForce()) {
-            lines.add("upgrade " + version.newest());
-        }
+        List<String> lines = new ArrayList<>(version.upgrades());
         for (String node : nodes) {
             Stream.of(NodeRole.values()).forEach(role -> lines.add("role " + node + " " + role.label()));
         }

@@ -36,9 +36,11 @@ final class MembershipChangeFormatter {
                 tokens.length == 3 && NodeRole.of(tokens[2]).isPresent()
                         ? message("nodes.change." + tokens[2], TextSanitizer.sanitize(tokens[1]))
                         : TextSanitizer.sanitize(line);
-            case "upgrade" ->
-                tokens.length == 2
-                        ? message("nodes.change.upgrade", TextSanitizer.sanitize(tokens[1]))
+            case "upgrade", "enable" ->
+                tokens.length > 1
+                        ? message(
+                                "nodes.change." + tokens[0],
+                                TextSanitizer.sanitize(line.substring(tokens[0].length() + 1)))
                         : TextSanitizer.sanitize(line);
             default -> TextSanitizer.sanitize(line);
         };

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import org.chancery.console.portal.ServiceDirectory.Listing;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.PublicCaseService;
 import org.jsoup.nodes.Element;
 import org.springframework.beans.factory.ObjectProvider;
@@ -170,7 +171,7 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
         for (String key : List.of("guide.where", "guide.hours", "guide.contact")) {
             listing.text(key).ifPresent(text -> facts.add(Map.entry(page.t(key), text)));
         }
-        modules.orderedStream()
+        EngineModules.withoutPending(modules.orderedStream().toList())
                 .forEach(module ->
                         facts.addAll(module.guideFacts(listing.service().key(), page)));
         return facts;

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.chancery.console.portal.PortalModule.Link;
 import org.chancery.console.portal.ServiceDirectory.Listing;
 import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.PublicCaseService;
 import org.chancery.engine.PublicCaseService.Performance;
 import org.jsoup.nodes.Element;
@@ -36,7 +37,7 @@ record TransparencyController(PortalRenderer portal, ServiceDirectory directory,
                         .add(links(
                                 page,
                                 Stream.concat(
-                                        modules.orderedStream().flatMap(module -> module.checkLinks().stream()),
+                                        enabledModules().flatMap(module -> module.checkLinks().stream()),
                                         Stream.of(new Link("portal.receipt", "verify"))))));
     }
 
@@ -49,8 +50,12 @@ record TransparencyController(PortalRenderer portal, ServiceDirectory directory,
                                 page,
                                 Stream.concat(
                                         Stream.of(new Link("performance.title", "transparency/performance")),
-                                        modules.orderedStream()
+                                        enabledModules()
                                                 .flatMap(module -> module.transparencyLinks().stream())))));
+    }
+
+    private Stream<PortalModule> enabledModules() {
+        return EngineModules.withoutPending(modules.orderedStream().toList()).stream();
     }
 
     private static Element links(HtmlPage page, Stream<Link> links) {

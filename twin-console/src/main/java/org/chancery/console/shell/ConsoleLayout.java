@@ -15,6 +15,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.UserAccount;
 
@@ -30,7 +31,8 @@ public class ConsoleLayout extends AppLayout {
             Engine engine,
             ShardRegistry shards,
             UiChangeBroadcaster live,
-            List<ConsoleModule> modules) {
+            List<ConsoleModule> listed) {
+        List<ConsoleModule> modules = EngineModules.withoutPending(listed);
         this.session = session;
         UserAccount account = CurrentUser.get().account();
         setPrimarySection(Section.NAVBAR);

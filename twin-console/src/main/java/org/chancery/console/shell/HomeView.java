@@ -7,6 +7,7 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.engine.EngineModules;
 
 /** The root route, which forwards to the start page for the user's role. */
 @Route("")
@@ -16,7 +17,7 @@ public class HomeView extends Div implements BeforeEnterObserver {
     private final transient List<ConsoleModule> modules;
 
     public HomeView(List<ConsoleModule> modules) {
-        this.modules = modules;
+        this.modules = EngineModules.withoutPending(modules);
     }
 
     @Override

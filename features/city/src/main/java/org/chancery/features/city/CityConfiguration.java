@@ -10,6 +10,8 @@ import org.chancery.console.erasures.ErasureFormatter;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.Engine;
+import org.chancery.engine.EngineModules;
+import org.chancery.engine.StartupException;
 import org.chancery.engine.UserAccount;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.console.households.HouseholdErasureSource;
@@ -38,6 +40,10 @@ class CityConfiguration {
             Engine engine,
             AccountStore accounts,
             Clock clock) {
+        if (!EngineModules.isEnabled("city")) {
+            throw new StartupException("The cluster has not enabled the feature city yet. Start without --city"
+                    + " (chancery.city.enabled), have two administrators enable the feature, and then start the twin.");
+        }
         CitySettingsStore.save(dataDirectory.path(), city);
         TwinConfig config = new TwinConfig(dataDirectory.path().resolve("twin"), clock)
                 .withIngest(broker.toIngestConfig())

@@ -39,6 +39,11 @@ public final class CityModule implements ServiceExtension, ScenarioExtension, Al
     }
 
     @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("alerts", "registers");
+    }
+
+    @Override
     public List<String> messageBundles() {
         return List.of("org.chancery.features.city.messages");
     }

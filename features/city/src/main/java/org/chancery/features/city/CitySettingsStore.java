@@ -14,6 +14,7 @@ import java.util.Properties;
 import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectory;
 import org.chancery.DataDirectoryMode;
+import org.chancery.engine.EngineModules;
 import org.chancery.engine.StartupException;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -66,6 +67,10 @@ final class CitySettingsStore implements ApplicationListener<ApplicationEnvironm
             environment.getPropertySources().addLast(new PropertiesPropertySource(file.toString(), stored));
         }
         CityProperties city = Binder.get(environment).bindOrCreate("chancery.city", CityProperties.class);
+        if (city.enabled() && !EngineModules.isListed("city")) {
+            throw new StartupException("The city twin needs the feature city. Nothing was started; add it to"
+                    + " chancery.features, or leave out --city (chancery.city.enabled).");
+        }
         if (city.simulated() && DataDirectoryMode.of(environment) != DataDirectoryMode.DEMO) {
             throw new SimulationNotAllowedException();
         }

@@ -28,6 +28,11 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
     }
 
     @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("registers");
+    }
+
+    @Override
     public void register(ModuleContext c) {
         AccessContext context = new AccessContext(c);
         AccessLogWriter writer = new AccessLogWriter(context);
@@ -37,7 +42,7 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
         c.services().register(ConsentService.class, consents);
         c.services().register(VaultService.class, new DefaultVaultService(context, consents));
         c.services().register(LogErasureService.class, new DefaultLogErasureService(context));
-        c.shard().disclosures().install(() -> new AccessSession(context, writer));
+        c.shard().disclosures().install(id(), () -> new AccessSession(context, writer));
     }
 
     @Override

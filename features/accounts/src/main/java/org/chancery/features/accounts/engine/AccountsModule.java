@@ -32,6 +32,11 @@ public final class AccountsModule
     }
 
     @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("registers");
+    }
+
+    @Override
     public void register(ModuleContext c) {
         c.services().register(BookService.class, new DefaultBookService(c));
         c.services().register(PaymentService.class, new DefaultPaymentService(c, new BankExchange(c)));

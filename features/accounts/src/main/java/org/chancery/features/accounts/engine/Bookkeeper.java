@@ -164,7 +164,7 @@ final class Bookkeeper {
         TransferRepository journal = new TransferRepository(connection, book);
         transfers.forEach(transfer -> journal.insert(transfer, record));
         if (!transfers.isEmpty()) {
-            EngineModules.implementing(TransferListener.class)
+            EngineModules.enabled(TransferListener.class)
                     .forEach(module -> module.onPosted(connection, book, List.copyOf(transfers)));
         }
     }

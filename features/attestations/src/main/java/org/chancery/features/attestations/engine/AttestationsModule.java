@@ -55,6 +55,11 @@ public final class AttestationsModule
     }
 
     @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("registers");
+    }
+
+    @Override
     public void register(ModuleContext c) {
         DefaultOfficeService office = new DefaultOfficeService(c.keys(), c.clock());
         AttestationContext context = new AttestationContext(c);

@@ -1,19 +1,23 @@
 package org.chancery.features.attestations.token;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.json.JsonCodec;
-import org.graalvm.polyglot.Context;
-import org.graalvm.polyglot.Source;
-import org.graalvm.polyglot.Value;
 
 /**
  * Signs lists of messages with BBS (draft-irtf-cfrg-bbs-signatures, BLS12-381-SHA-256). It runs the library that the
@@ -23,11 +27,12 @@ public final class BbsSigner {
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
     private static final int MAX_WAITING = 8;
+    private static final String LIBRARIES = "features/attestations";
 
     /** Shared by the process, because the library computes tables on first use. */
     private static final ReentrantLock LOCK = new ReentrantLock(true);
 
-    private static Value library;
+    private static BinaryOperator<String> library;
 
     private final String seed;
     private volatile String publicKey;
@@ -73,12 +78,9 @@ public final class BbsSigner {
             if (library == null) {
                 library = load();
             }
-            // The interpreter settles all promises before it returns.
-            Value outcome = library.invokeMember("call", function, JsonCodec.write(arguments));
-            if (!outcome.hasMember("result")) {
-                throw new EngineException.Failed("BBS failed: " + outcome.getMember("error"), null);
-            }
-            return toBase64(outcome.getMember("result").asString());
+            return toBase64(library.apply(function, JsonCodec.write(arguments)));
+        } catch (IllegalArgumentException e) {
+            throw new EngineException.Failed(e.getMessage(), e);
         } finally {
             LOCK.unlock();
         }
@@ -90,18 +92,36 @@ public final class BbsSigner {
                 .encodeToString(HexFormat.of().parseHex(hex));
     }
 
-    private static Value load() {
-        Context context = Context.newBuilder("js")
-                .option("engine.WarnInterpreterOnly", "false")
-                .allowExperimentalOptions(true)
-                .option("js.text-encoding", "true")
-                .build();
+    @SuppressWarnings("unchecked")
+    private static BinaryOperator<String> load() {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
         try {
-            context.eval(Source.newBuilder("js", BbsSigner.class.getResource("bbs-signer.js"))
-                    .build());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            ClassLoader loader = interpreterLoader();
+            thread.setContextClassLoader(loader); // GraalJS finds its language there
+            return (BinaryOperator<String>) loader.loadClass(BbsSigner.class.getPackageName() + ".BbsScriptRunner")
+                    .getConstructor()
+                    .newInstance();
+        } catch (IOException | URISyntaxException | ReflectiveOperationException | NoClassDefFoundError e) {
+            throw new EngineException.Failed("GraalJS cannot be loaded from lib/" + LIBRARIES + ": " + e, e);
+        } finally {
+            thread.setContextClassLoader(before);
         }
-        return context.getBindings("js").getMember("bbs");
+    }
+
+    /** The distribution keeps GraalJS (62 MB) off the class path, so that nodes without this feature never open it. */
+    private static ClassLoader interpreterLoader() throws IOException, URISyntaxException {
+        ClassLoader own = BbsSigner.class.getClassLoader();
+        if (own.getResource("org/graalvm/polyglot/Context.class") != null) {
+            return own;
+        }
+        URL jar = BbsSigner.class.getProtectionDomain().getCodeSource().getLocation();
+        List<URL> jars = new ArrayList<>(List.of(jar));
+        try (Stream<Path> files = Files.list(Path.of(jar.toURI()).getParent().resolveSibling(LIBRARIES))) {
+            for (Path file : files.toList()) {
+                jars.add(file.toUri().toURL());
+            }
+        }
+        return new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 }

@@ -30,6 +30,11 @@ public final class ExchangeModule
     }
 
     @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("registers");
+    }
+
+    @Override
     public void register(ModuleContext c) {
         CallDispatcher dispatcher = new CallDispatcher(c);
         DefaultOfferService offers = new DefaultOfferService(c);

@@ -30,6 +30,11 @@ public final class MonitorsModule
     }
 
     @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("accounts", "alerts", "registers");
+    }
+
+    @Override
     public void register(ModuleContext c) {
         ActiveMonitorCache monitors = new ActiveMonitorCache(c.engine().getRepositoryService());
         MonitorRunner runner = new MonitorRunner(c, monitors);

@@ -30,6 +30,11 @@ public final class VotingModule implements ServiceExtension, DeploymentExtension
     }
 
     @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("registers");
+    }
+
+    @Override
     public void register(ModuleContext c) {
         BoardStore boards = new BoardStore(c.ledger()::sideLedgers);
         CredentialAuthority credentials = new CredentialAuthority(c);

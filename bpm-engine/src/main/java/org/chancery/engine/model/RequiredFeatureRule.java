@@ -1,0 +1,57 @@
+package org.chancery.engine.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineModule;
+import org.chancery.engine.EngineModules;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.PackManifest;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.template.TaskTemplate;
+import org.chancery.engine.template.TemplateExtension;
+
+/**
+ * Finds the features that a pack needs and that are not enabled: those that its manifest names, and those whose
+ * declarations or task templates it uses.
+ *
+ * @param resources the content by file name
+ */
+record RequiredFeatureRule(Map<String, byte[]> resources) implements ModelRule {
+
+    @Override
+    public Stream<Finding> check(ParsedDeployment files) {
+        Map<String, String> firstUse = new TreeMap<>();
+        ModelFiles.read(resources).manifest().stream()
+                .flatMap(manifest -> manifest.modules().stream())
+                .filter(id -> !EngineModules.isEnabled(id))
+                .forEach(id -> firstUse.put(id, PackManifest.FILE));
+        for (EngineModule feature : EngineModules.installedFeatures()) {
+            if (!EngineModules.isEnabled(feature.id())) {
+                findUse(feature, files).ifPresent(file -> firstUse.putIfAbsent(feature.id(), file));
+            }
+        }
+        return firstUse.entrySet().stream()
+                .map(use -> new Finding(use.getValue(), use.getKey(), "pack.module", Map.of("name", use.getKey())));
+    }
+
+    /** Returns a file that uses the feature. */
+    private Optional<String> findUse(EngineModule feature, ParsedDeployment files) {
+        List<String> templates = feature instanceof TemplateExtension extension
+                ? extension.taskTemplates().stream().map(TaskTemplate::name).toList()
+                : List.of();
+        return Stream.concat(
+                        resources.keySet().stream()
+                                .filter(name ->
+                                        feature.declarationSuffixes().stream().anyMatch(name::endsWith)),
+                        files.executableProcesses()
+                                .filter(process -> BpmnDom.walk(process.scope().element())
+                                        .flatMap(element -> TemplateRule.calledHandler(element).stream())
+                                        .anyMatch(templates::contains))
+                                .map(process -> process.file().name()))
+                .findFirst();
+    }
+}
