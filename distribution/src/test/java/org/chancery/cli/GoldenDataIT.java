@@ -16,6 +16,7 @@ import org.chancery.audit.CaseProofVerifier;
 import org.chancery.audit.CaseVerdict;
 import org.chancery.cli.GoldenRelease.CommandResult;
 import org.chancery.console.account.AccountStore;
+import org.chancery.distribution.FeatureNodeProcess;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
@@ -81,6 +82,18 @@ class GoldenDataIT {
         }
 
         assertSucceeds(release.run("audit", "--conformance", "--data", data));
+    }
+
+    @ParameterizedTest
+    @MethodSource(RELEASES)
+    void nodeCannotLeaveOutAFeatureOfTheRelease(GoldenRelease release) throws Exception {
+        release.unpack("data.tar.zst", temp);
+
+        try (FeatureNodeProcess node = new FeatureNodeProcess(temp.resolve("data"))) {
+            assertThat(node.launch("accounts,alerts,attestations,city,exchange,monitors,ratings,registers,voting")
+                            .awaitRefusal())
+                    .contains("this node lacks: access, reports.");
+        }
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ import org.chancery.ledger.PortAllocator;
 import org.chancery.testkit.TestJvm;
 
 /** A demo node in a process of its own, because a process has only one list of features. */
-final class FeatureNodeProcess implements AutoCloseable {
+public final class FeatureNodeProcess implements AutoCloseable {
 
     private static final String APPLICATION = """
             {"companyName": "乌鲁木齐云杉软件有限公司", "companyType": "limited", "registeredCapital": "1000000.00",
@@ -46,7 +46,7 @@ final class FeatureNodeProcess implements AutoCloseable {
     private Process process;
 
     /** @param settings each as {@code NAME=VALUE} */
-    FeatureNodeProcess(Path data, String... settings) {
+    public FeatureNodeProcess(Path data, String... settings) {
         this.data = data;
         this.settings = List.of(settings);
     }
@@ -56,7 +56,7 @@ final class FeatureNodeProcess implements AutoCloseable {
     }
 
     /** Stops the node if it runs, and begins to start it with these features. */
-    FeatureNodeProcess launch(String features) throws IOException, InterruptedException {
+    public FeatureNodeProcess launch(String features) throws IOException, InterruptedException {
         stop();
         process = command(features, "run", "--empty", "--profile=demo", "--port=" + port);
         return this;
@@ -80,7 +80,7 @@ final class FeatureNodeProcess implements AutoCloseable {
     }
 
     /** Waits until the start has failed, and returns the last line of the output. */
-    String awaitRefusal() throws IOException {
+    public String awaitRefusal() throws IOException {
         await().until(() -> !process.isAlive() || output().contains("Chancery is ready"));
         assertThat(output()).doesNotContain("Chancery is ready");
         assertThat(process.exitValue()).isEqualTo(2);

@@ -2,6 +2,7 @@ package org.chancery.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.console.workbench.PackArchiveWriter;
 import org.chancery.engine.EngineConfig;
+import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PackManifest;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.PostgresServer;
-import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.persistence.Jdbc;
 import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.processes.ShippedPacks;
@@ -91,22 +92,23 @@ class OptionalFeaturesIT {
     }
 
     /** Also if its manifest is silent about what its files need. */
-    private static void assertPackIsRefused(FeatureNodeProcess node) {
-        Map<String, String> silent = Map.of(PackManifest.FILE, "{\"process\": \"any\"}");
-        Map.of(
-                        "pack.json voting", ShippedPacks.files("e-voting"),
-                        "e-voting.bpmn voting", ShippedPacks.files("e-voting").with(silent),
-                        "health-summaries.access access", ShippedPacks.files("data-protection").with(silent))
-                .forEach((expected, pack) -> {
-                    Map<String, Object> proposal = Map.of("archive", PackArchiveWriter.zip(pack), "reason", "A trial");
-                    String response = node.post("analyst", "/api/packs", proposal).body();
-                    assertThat(JsonCodec.parse(response).path("errors"))
-                            .as(response)
-                            .filteredOn(error -> error.path("code").asText().equals("pack.module"))
-                            .map(error -> error.path("resource").asText() + " "
-                                    + error.at("/details/name").asText())
-                            .containsExactly(expected);
-                });
+    private static void assertPackIsRefused(FeatureNodeProcess node) throws IOException {
+        Map<String, String> silent = Map.of(PackManifest.FILE, "{\"process\": \"e-voting\"}");
+        assertThat(missingFeatures(node, ShippedPacks.files("e-voting"))).containsExactly("pack.json: voting");
+        assertThat(missingFeatures(node, ShippedPacks.files("e-voting").with(silent)))
+                .containsExactly("e-voting.bpmn: voting");
+        assertThat(missingFeatures(node, ShippedPacks.files("e-voting").with(Map.of("voters.access", "{}"))))
+                .containsExactly("voters.access: access", "pack.json: voting");
+    }
+
+    private static List<String> missingFeatures(FeatureNodeProcess node, ModelFiles pack) throws IOException {
+        Map<String, Object> proposal = Map.of("archive", PackArchiveWriter.zip(pack), "reason", "A trial");
+        return FeatureNodeProcess.succeed(node.post("analyst", "/api/packs", proposal))
+                .path("errors")
+                .valueStream()
+                .filter(error -> error.path("code").asText().equals("pack.module"))
+                .map(error -> error.path("resource").asText() + ": " + error.at("/details/name").asText())
+                .toList();
     }
 
     private static List<String> processes(FeatureNodeProcess node) {
