@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.chancery.docs.MainSources;
 import org.chancery.engine.EngineModule;
@@ -19,6 +20,7 @@ import org.chancery.engine.PackManifest;
 import org.chancery.engine.StartupException;
 import org.chancery.engine.form.LookupExtension;
 import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
 import org.chancery.processes.ShippedPacks;
 import org.junit.jupiter.api.Test;
@@ -59,37 +61,36 @@ class FeatureDeclarationsTest {
     void shippedPacksNameAllFeaturesThatTheyUse() {
         Set<String> undeclared = new TreeSet<>();
         for (EngineModule feature : FEATURES) {
-            Pattern use = usePattern(feature);
+            Predicate<Map.Entry<String, String>> usesFeature = uses(feature);
             for (ModelFiles pack : ShippedPacks.available()) {
                 PackManifest manifest = pack.manifest().orElseThrow();
                 if (!manifest.modules().contains(feature.id())) {
-                    pack.texts().forEach((name, text) -> use.matcher(name + "\n" + text)
-                            .results()
-                            .filter(found -> !name.equals(ModelFiles.README))
-                            .limit(1)
-                            .forEach(found -> undeclared.add(
-                                    manifest.process() + " uses " + feature.id() + " in " + name + ": " + found.group())));
+                    pack.texts().entrySet().stream()
+                            .filter(usesFeature)
+                            .forEach(file -> undeclared.add(file.getKey() + " uses " + feature.id()));
                 }
             }
         }
         assertThat(undeclared).isEmpty();
     }
 
-    /** Matches a file's name and text if it is a declaration, or has a template, lookup or sentence of the feature. */
-    private static Pattern usePattern(EngineModule feature) {
-        List<String> uses = new ArrayList<>(List.of("(?!)"));
-        feature.declarationSuffixes().forEach(suffix -> uses.add(".*" + Pattern.quote(suffix) + "$"));
-        if (feature instanceof TemplateExtension templates) {
-            templates.taskTemplates().forEach(template -> uses.add(".*\\$\\{" + template.name() + "}"));
-        }
-        if (feature instanceof LookupExtension) {
-            uses.add(" *\"lookup\":");
-        }
-        if (feature instanceof ScenarioExtension scenarios) {
-            scenarios.sentences().stream()
-                    .flatMap(sentence -> sentence.wording().templates("en").stream())
-                    .forEach(wording -> uses.add(Pattern.quote(wording).replaceAll("<[^>]+>", "\\\\E.+\\\\Q") + "$"));
-        }
-        return Pattern.compile("(?m)^(?:" + String.join("|", uses) + ")");
+    /** Tests whether a file is a declaration of the feature, or has one of its templates, lookups or sentences. */
+    private static Predicate<Map.Entry<String, String>> uses(EngineModule feature) {
+        List<TaskTemplate> templates = feature instanceof TemplateExtension own ? own.taskTemplates() : List.of();
+        List<Pattern> sentences = feature instanceof ScenarioExtension own
+                ? own.sentences().stream()
+                        .flatMap(sentence -> sentence.wording().templates("en").stream())
+                        .map(wording -> Pattern.compile(Pattern.quote(wording).replaceAll("<[^>]+>", "\\\\E.+\\\\Q")))
+                        .toList()
+                : List.of();
+        return file -> switch (file.getKey().substring(file.getKey().lastIndexOf('.'))) {
+            case ".bpmn" -> templates.stream().anyMatch(used -> file.getValue().contains("${" + used.name() + "}"));
+            case ".form" -> feature instanceof LookupExtension && file.getValue().contains("\"lookup\":");
+            case ModelFiles.SCENARIO ->
+                file.getValue()
+                        .lines()
+                        .anyMatch(line -> sentences.stream().anyMatch(used -> used.matcher(line).matches()));
+            default -> feature.declarationSuffixes().stream().anyMatch(file.getKey()::endsWith);
+        };
     }
 }

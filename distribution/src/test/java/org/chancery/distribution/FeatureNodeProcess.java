@@ -110,12 +110,9 @@ public final class FeatureNodeProcess implements AutoCloseable {
     /** Applies for a company, has the registrar grant it, and waits for its entry in the register. */
     void registerCompany() {
         Map<String, Object> form = new TreeMap<>();
-        JsonCodec.parse(APPLICATION).properties().forEach(field -> {
-            JsonNode value = field.getValue();
-            form.put(
-                    field.getKey(),
-                    value.isArray() ? Map.of("value", value.toString(), "type", "Json") : Map.of("value", value));
-        });
+        JsonCodec.parse(APPLICATION)
+                .properties()
+                .forEach(field -> form.put(field.getKey(), Map.of("value", field.getValue())));
         String number = succeed(post("founder", "/engine-rest/process-definition/key/est/start", Map.of("variables", form)))
                 .path("businessKey")
                 .asText();

@@ -75,7 +75,7 @@ class ServiceCommandTest {
                         locationOf("dog.bpmn", "id=\"f-grant\"") + ": error: f-grant: “decission = ",
                         "pack.json:2: error: cat: The pack has no executable process",
                         "pack.json:3: error: vet: The pack needs the service",
-                        "pack.json:4: error: kennels: The pack needs the module");
+                        "pack.json:4: error: kennels: The pack needs the feature");
         assertThat(run.exit()).isEqualTo(ExitCodes.NEGATIVE);
     }
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.PackManifest;
 
-/** Checks that a pack's manifest is valid, and that the services that it needs are present. */
+/** Checks that a pack's manifest is valid, and that its dependencies are present. */
 record ManifestRule(String text) implements ModelRule {
 
     @Override
@@ -21,6 +21,7 @@ record ManifestRule(String text) implements ModelRule {
         Predicate<String> isForeign = key -> files.findProcess(key).isEmpty();
         return Stream.of(
                         Stream.of(manifest.process()).filter(isForeign).map(key -> finding("pack.process", key)),
+                        manifest.missingModules().stream().map(id -> finding("pack.module", id)),
                         manifest.services().stream()
                                 .filter(isForeign.and(files.isDeployed().negate()))
                                 .map(key -> finding("pack.service", key)))

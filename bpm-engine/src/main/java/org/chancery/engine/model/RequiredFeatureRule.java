@@ -3,7 +3,6 @@ package org.chancery.engine.model;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.EngineModule;
@@ -15,8 +14,8 @@ import org.chancery.engine.template.TaskTemplate;
 import org.chancery.engine.template.TemplateExtension;
 
 /**
- * Finds the features that a pack needs and that are not enabled: those that its manifest names, and those whose
- * declarations or task templates it uses.
+ * Finds the installed features that a pack needs and that are not enabled: those that its manifest names, and those
+ * whose declarations or task templates it uses.
  *
  * @param resources the content by file name
  */
@@ -24,22 +23,18 @@ record RequiredFeatureRule(Map<String, byte[]> resources) implements ModelRule {
 
     @Override
     public Stream<Finding> check(ParsedDeployment files) {
-        Map<String, String> firstUse = new TreeMap<>();
-        ModelFiles.read(resources).manifest().stream()
-                .flatMap(manifest -> manifest.modules().stream())
-                .filter(id -> !EngineModules.isEnabled(id))
-                .forEach(id -> firstUse.put(id, PackManifest.FILE));
-        for (EngineModule feature : EngineModules.installedFeatures()) {
-            if (!EngineModules.isEnabled(feature.id())) {
-                findUse(feature, files).ifPresent(file -> firstUse.putIfAbsent(feature.id(), file));
-            }
-        }
-        return firstUse.entrySet().stream()
-                .map(use -> new Finding(use.getValue(), use.getKey(), "pack.module", Map.of("name", use.getKey())));
+        return EngineModules.installedFeatures().stream()
+                .filter(feature -> !EngineModules.isEnabled(feature.id()))
+                .flatMap(feature -> findUse(feature, files).stream()
+                        .map(file -> new Finding(file, feature.id(), "pack.module", Map.of("name", feature.id()))));
     }
 
-    /** Returns a file that uses the feature. */
+    /** Returns a file that names or uses the feature. */
     private Optional<String> findUse(EngineModule feature, ParsedDeployment files) {
+        if (ModelFiles.read(resources).manifest().stream()
+                .anyMatch(manifest -> manifest.modules().contains(feature.id()))) {
+            return Optional.of(PackManifest.FILE);
+        }
         List<String> templates = feature instanceof TemplateExtension extension
                 ? extension.taskTemplates().stream().map(TaskTemplate::name).toList()
                 : List.of();

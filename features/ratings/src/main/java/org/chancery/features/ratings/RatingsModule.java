@@ -24,6 +24,12 @@ public final class RatingsModule implements ServiceExtension, CaseExtension, Sce
         return "ratings";
     }
 
+    /** Its follow-up service cannot be changed without them, because its scenarios register a company. */
+    @Override
+    public Set<String> requiredFeatures() {
+        return Set.of("registers");
+    }
+
     @Override
     public void register(ModuleContext c) {
         var followUps = new RatingFollowUpHandler(
