@@ -229,14 +229,43 @@
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>bpm-engine</artifactId>
+        <artifactId>engine-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>bpm-engine</artifactId>
+        <artifactId>engine-spi</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-conformance</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-kernel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-workbench</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>

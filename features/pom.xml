@@ -50,8 +50,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
-      <type>test-jar</type>
+      <artifactId>engine-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

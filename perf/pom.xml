@@ -27,8 +27,7 @@
     <dependency>
       <!-- The benchmarks use the engine's test fixtures. -->
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
-      <type>test-jar</type>
+      <artifactId>engine-testkit</artifactId>
     </dependency>
     <dependency>
       <!-- Only Gatling's open-source parts, so no gatling-charts-highcharts and no reports. -->

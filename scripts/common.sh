@@ -63,13 +63,13 @@ install_app() {
       --destination "$1/lib" --application-filename chancery.jar --libraries dependencies >/dev/null
 }
 
-# Whether the build is newer than all sources, including the engine's test fixtures, which benchmarks use.
+# Whether the build is newer than all sources.
 is_built() {
   [ -f "$app_home/lib/chancery.jar" ] || return 1
   local module manifest sources=()
   for manifest in "$root"/process-models/*/pack.json; do sources+=("${manifest%/*}"); done
   for module in $(list_modules .); do
-    sources+=("$root/$module"/{pom.xml,src/main,src/test/java/org/chancery/engine/fixtures})
+    sources+=("$root/$module"/{pom.xml,src/main})
   done
   [ -z "$(find "${sources[@]}" -newer "$app_home/lib/chancery.jar" -type f -not -path '*/frontend/generated/*' \
     -print -quit 2>/dev/null)" ]

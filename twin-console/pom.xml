@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
+      <artifactId>engine-workbench</artifactId>
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
@@ -164,8 +164,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
-      <type>test-jar</type>
+      <artifactId>engine-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -35,7 +35,7 @@ create table CH_REHEARSAL (ID_ varchar(64) not null primary key);
 alter table ACT_RU_TASK add column REHEARSAL_ varchar(64);
 create index CH_IDX_REHEARSAL on ACT_RU_TASK (REHEARSAL_);
 SQL
-  "$JAVA_HOME/bin/jar" --update --file next/lib/dependencies/bpm-engine-*.jar -C patch "$schema/version-$next_schema.sql"
+  "$JAVA_HOME/bin/jar" --update --file next/lib/dependencies/engine-kernel-*.jar -C patch "$schema/version-$next_schema.sql"
 }
 
 # shellcheck disable=SC2034

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
+      <artifactId>engine-spi</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

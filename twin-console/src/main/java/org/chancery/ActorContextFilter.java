@@ -9,7 +9,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
-import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.http.ForwardedActorFilter;
 
 /** Wraps the engine's REST filter, so that each request runs as its authenticated user. */

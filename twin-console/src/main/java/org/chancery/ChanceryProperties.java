@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.log.KeystoreSecret;
 import org.springframework.boot.context.properties.ConfigurationProperties;

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.engine.VirusScanner;
+import org.chancery.engine.api.document.VirusScanner;
 
 /**
  * Scans content with the ClamAV daemon over TCP, using {@code INSTREAM} (clamd(8)). Each chunk is prefixed with its

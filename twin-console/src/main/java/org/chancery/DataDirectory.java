@@ -14,7 +14,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 
 /** A node's data directory, locked by one process at a time. */
 public final class DataDirectory implements AutoCloseable {

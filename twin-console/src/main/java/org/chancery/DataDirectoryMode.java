@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.console.form.FormExampleProvider;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.scenario.ScenarioExampleFinder;
+import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.processes.ShippedPacks;
 import org.springframework.context.annotation.Profile;
 

@@ -8,9 +8,9 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.DocumentPolicy;
-import org.chancery.engine.Engine;
-import org.chancery.engine.VirusScanner;
+import org.chancery.engine.api.document.DocumentPolicy;
+import org.chancery.engine.api.document.VirusScanner;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -4,7 +4,7 @@ import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

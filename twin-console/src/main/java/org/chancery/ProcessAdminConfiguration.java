@@ -5,7 +5,7 @@ import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

@@ -7,7 +7,7 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 import org.chancery.ledger.LedgerException;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.BindException;

@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.chancery.console.security.DemoAccounts;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;

@@ -11,8 +11,8 @@ import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.identity.RequestTraceContext;
+import org.chancery.engine.api.identity.RequestTraceContext;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.ledger.AppendResult;
 import org.springframework.web.filter.OncePerRequestFilter;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.junit.jupiter.api.Test;

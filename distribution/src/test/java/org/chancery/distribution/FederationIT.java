@@ -26,7 +26,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.security.DemoAccounts;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestJvm;
 import org.junit.jupiter.api.AutoClose;

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineConfig;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;

@@ -1,7 +1,8 @@
 package org.chancery.docs;
 
 import java.util.stream.Collectors;
-import org.chancery.engine.scenario.SentenceSyntax;
+import org.chancery.engine.scenario.ScenarioScript;
+import org.chancery.engine.spi.scenario.SentenceSyntax;
 
 /** Lists the sentences of the scenario language, including those of modules. */
 final class ScenarioPageGenerator {
@@ -35,7 +36,7 @@ final class ScenarioPageGenerator {
     }
 
     private static String table(String title, boolean actions) {
-        return SentenceSyntax.all()
+        return ScenarioScript.sentences()
                 .filter(sentence -> sentence.isAction() == actions)
                 .map(sentence -> "| " + cell(sentence, "en") + " | " + cell(sentence, "zh-CN") + " |\n")
                 .collect(Collectors.joining("", "\n## " + title + "\n\n| English | Chinese |\n|---|---|\n", ""));

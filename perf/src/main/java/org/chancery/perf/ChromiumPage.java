@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 
 /**
  * A page in headless Chromium, which accepts any certificate. Uses the DevTools protocol directly, because Playwright would add

@@ -2,7 +2,7 @@ package org.chancery.perf;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 
 /** Accepts an invitation for {@code perf/rehearsal}, which has no other way to use a browser. */
 public final class InvitationAcceptor {

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
-import org.chancery.engine.gate.PublicFacts;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -101,7 +100,7 @@ record ModelDocument(String name, Element root, List<ConversionNote> notes) {
                     .findFirst()
                     .orElseGet(() -> append(properties, "property", "name", name));
             Set<String> all = new TreeSet<>(values);
-            all.addAll(PublicFacts.parseNames(property.getAttribute("value")));
+            all.addAll(BpmnDom.parseNames(property.getAttribute("value")));
             property.setAttribute("value", String.join(", ", all));
         }
     }

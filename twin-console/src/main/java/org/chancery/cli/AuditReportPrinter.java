@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.function.ToIntFunction;
 import org.chancery.OfflineShard;
-import org.chancery.engine.AuditReport;
-import org.chancery.engine.ConformanceReport;
+import org.chancery.engine.api.integrity.AuditReport;
+import org.chancery.engine.api.integrity.ConformanceReport;
 
 /** Prints the output of the audit command in Chinese or, for any other locale, in English. */
 final class AuditReportPrinter {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.StartupDiagnostics;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.module.EngineModules;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

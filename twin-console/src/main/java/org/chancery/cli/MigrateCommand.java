@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.camunda7.ConversionNote;
 import org.chancery.camunda7.ProjectConverter;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.console.workbench.ImportedFileSet;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.DraftService;
 
 /**
  * A service pack on disk. Subdirectories only group files, so each file name must be unique.

@@ -4,10 +4,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.ModelCheckService;
-import org.chancery.engine.ScenarioService;
-import org.chancery.engine.ScenarioService.Part;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.workbench.ModelCheckService;
+import org.chancery.engine.api.workbench.ScenarioService;
+import org.chancery.engine.api.workbench.ScenarioService.Part;
 
 /** Prints findings and scenario results as {@code PATH:LINE: error: ELEMENT: TEXT}, which editors and pipelines parse. */
 record PackReportPrinter(PackDirectory pack, CliTerminal terminal) {

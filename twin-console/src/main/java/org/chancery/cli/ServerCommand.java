@@ -3,7 +3,7 @@ package org.chancery.cli;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.chancery.DataDirectoryMode;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.module.EngineModules;
 import picocli.CommandLine.Option;
 
 /** A command that starts nodes. It returns when they are ready and leaves them running. */

@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 
 /**
  * Identifies the caller of a forwarded request, which the leader repeats against its own endpoint. The request carries

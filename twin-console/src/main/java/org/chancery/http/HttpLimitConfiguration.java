@@ -9,7 +9,7 @@ import org.chancery.console.security.ApiAuthenticationEntryPoint;
 import org.chancery.console.security.ClientNetwork;
 import org.chancery.console.security.ContentSecurityPolicyFilter;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;

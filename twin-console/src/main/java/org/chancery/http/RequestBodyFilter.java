@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.rest.BufferedBodyRequest;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.filter.OncePerRequestFilter;

@@ -1,7 +1,7 @@
 package org.chancery.processes;
 
 import java.util.List;
-import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.rules.LegalClock;
 
 /** Supplies the public services that ship with a feature. The application deploys those of every such bean. */

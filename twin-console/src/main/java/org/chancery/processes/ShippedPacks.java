@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.PackManifest;
-import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.api.bundle.ServiceBundle;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.PackManifest;
 import org.chancery.rules.LegalClock;
 
 /** Reads the service packs in {@code process-models} from the class path. Thread-safe. */

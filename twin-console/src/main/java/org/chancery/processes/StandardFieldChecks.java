@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.chancery.engine.FieldValidator;
+import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.rules.CitizenId;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.UnifiedSocialCreditCode;

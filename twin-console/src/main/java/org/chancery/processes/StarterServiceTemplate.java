@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.PackManifest;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.PackManifest;
 
 /** A minimal conformant service as a starting point for analysts. It uses only element templates, without Java code. */
 public final class StarterServiceTemplate {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
 import org.chancery.engine.OfficeFixture;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.conformance.CaseConformance;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +93,7 @@ class MigrateCommandTest {
     @Test
     void loopMarkerBecomesAnExplicitLoop() throws Exception {
         Files.copy(
-                Path.of("../bpm-engine/src/test/resources/samples/19-foreign-models/8-standard-loop.bpmn"),
+                Path.of("../bpm-engine/tests/src/test/resources/samples/19-foreign-models/8-standard-loop.bpmn"),
                 directory.resolve("loop.bpmn"));
         office.deploy(migrate(directory, directory.resolve("out")));
         String number = office.start("p", Map.of());

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.chancery.DataDirectory;
 import org.chancery.OfflineShard;
-import org.chancery.engine.EngineConfig;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.LedgerNodeConfig;

@@ -3,10 +3,10 @@ package org.chancery.console;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** A fixed list of shards; all cases belong to the main shard. */
 public record FakeShardRegistry(List<Shard> all) implements ShardRegistry {

@@ -15,13 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -230,7 +231,7 @@ class InboxBrowserIT {
         String id = tasks.inbox(registrar, number).getFirst().id();
         RETRY.run(() -> tasks.claim(registrar, id));
         EngineNode node = (EngineNode) console.bean(ShardRegistry.class).engine(ShardRegistry.MAIN);
-        TransactionRunner transactions = new TransactionRunner(
+        TransactionRunner transactions = new CommandTransactionRunner(
                 (ProcessEngineConfigurationImpl) node.processEngine().getProcessEngineConfiguration());
         RETRY.run(() -> transactions.run(connection -> {
             TaskEntity task = Context.getCommandContext().getTaskManager().findTaskById(id);

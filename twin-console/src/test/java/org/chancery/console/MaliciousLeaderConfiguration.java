@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.chancery.audit.conformance.ConformanceService;
-import org.chancery.engine.EngineConfig;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;

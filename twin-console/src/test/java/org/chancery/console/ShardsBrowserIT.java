@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.chancery.cli.CommandRun;
 import org.chancery.cli.ExitCodes;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;

@@ -10,12 +10,12 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.WorkbenchServices;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.WorkbenchServices;
 import org.junit.jupiter.api.Test;
 
 /** Tests a business registration draft's changes: as text, side by side, and through a shared link. */

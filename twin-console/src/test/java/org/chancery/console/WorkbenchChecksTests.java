@@ -9,10 +9,10 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.console.workbench.DraftTab;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.workbench.DraftService;
 import org.junit.jupiter.api.Test;
 
 /** An analyst sees the problems in a business registration draft and navigates to the affected element. */

@@ -11,11 +11,11 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.workbench.DraftService;
 import org.junit.jupiter.api.Test;
 
 /** Tests the draft lifecycle outside the editors: create, import, name, restore, export, take over and discard. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.api.bundle.ServiceBundle;
 
 /** A model that runs unchanged on Chancery and on Operaton, and the calls that complete one of its cases. */
 enum BenchModel {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
 
 /**

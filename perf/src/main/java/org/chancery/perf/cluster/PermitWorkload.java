@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.node.EngineNode;
 
 /** Runs the permit of the engine comparison, which uses no register and no other case. */

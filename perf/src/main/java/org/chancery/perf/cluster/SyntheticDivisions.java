@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.api.bundle.ServiceBundle;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.ShardablePack;
 import org.chancery.perf.gate.RegistrationWorkload;
 

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.chancery.engine.AuditReport;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.integrity.AuditReport;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 

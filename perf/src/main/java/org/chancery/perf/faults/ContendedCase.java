@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.perf.history.CaseTaskModel;
 import org.chancery.perf.history.HistoryOperation;
 import org.chancery.perf.history.LinearizabilityChecker;

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.ledger.LedgerException;
 
 /** A cluster node whose cases send messages, and which crashes at an armed {@link DeliveryCrashPoint}. */

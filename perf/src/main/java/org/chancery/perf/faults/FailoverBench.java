@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.perf.SampleSummary;
 import org.chancery.perf.Timing;
 

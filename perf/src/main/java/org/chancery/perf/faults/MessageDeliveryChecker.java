@@ -5,8 +5,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.verify.MerkleHasher;
 

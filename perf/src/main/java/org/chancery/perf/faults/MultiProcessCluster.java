@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
 import org.chancery.perf.ChildProcesses;

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.perf.SyntheticCitizenIds;
 

@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 
 /** An HTTP client with its own source address and cookies, which also sends invalid requests. Not thread-safe. */
 final class RawHttpClient {

@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.perf.gate.RegistrationWorkload;
 import org.chancery.perf.inbox.CaseRowTemplate.Row;
@@ -40,7 +41,7 @@ final class BulkCaseLoader {
         this.engine = engine;
         this.keys = keys;
         this.clock = clock;
-        this.transactions = new TransactionRunner((ProcessEngineConfigurationImpl)
+        this.transactions = new CommandTransactionRunner((ProcessEngineConfigurationImpl)
                 ((EngineNode) engine).processEngine().getProcessEngineConfiguration());
     }
 

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.chancery.engine.persistence.CaseEntity;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.sql.Jdbc;
 
 /** The rows of a case created by the engine, used as a template for copies with new ids. */
 final class CaseRowTemplate {

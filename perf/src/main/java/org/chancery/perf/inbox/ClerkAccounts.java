@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
 
 /** Creates the twenty clerks' accounts. */
 final class ClerkAccounts {

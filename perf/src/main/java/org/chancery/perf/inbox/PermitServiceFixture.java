@@ -3,9 +3,9 @@ package org.chancery.perf.inbox;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.bundle.ServiceBundle;
 
 /** A service with a single task for one department. 100,000 open business registrations would need 15 million rows. */
 final class PermitServiceFixture {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 
 /** A parsed console response: Vaadin's changes to the nodes of a page (UIDL). */
 final class UidlResponse {

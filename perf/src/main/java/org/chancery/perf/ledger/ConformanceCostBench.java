@@ -17,7 +17,7 @@ import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.witness.ConformanceAttestor;
 import org.chancery.audit.witness.ConformanceWitness;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.cli.CliTerminal;
 import org.chancery.console.api.LogKeyFile;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.features.voting.belenios.Ballot;
 import org.chancery.features.voting.belenios.ElectionParameters;
 import org.chancery.features.voting.belenios.MessageCodec;

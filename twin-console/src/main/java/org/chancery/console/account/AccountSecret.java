@@ -5,8 +5,8 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.ledger.Sha256;
 
 /**

@@ -2,8 +2,8 @@ package org.chancery.console.account;
 
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
 
 /**
  * Looks up accounts for the console. Results include disabled accounts. Methods throw {@link EngineException} if accounts

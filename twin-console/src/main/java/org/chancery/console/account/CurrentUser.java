@@ -2,9 +2,9 @@ package org.chancery.console.account;
 
 import java.util.Collection;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.LoginService.AuthMethod;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
+import org.chancery.engine.api.account.UserAccount;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
 
 /**
  * Resolves the pseudonyms in the engine and the ledger to display names. After an erasure, the account remains until

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.node.Engine;
 
 /**
  * Reads accounts from this node's database, so that a change applies to the next request. While the database is

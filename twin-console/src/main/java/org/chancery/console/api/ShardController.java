@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shards.ShardSummary;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;

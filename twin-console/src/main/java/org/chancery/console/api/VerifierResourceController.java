@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.audit.conformance.ConformanceService;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;

@@ -21,11 +21,11 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.PublicCaseService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.transparency.PublicCaseService;
 
 /** Confirms an application with its case number, next steps and due dates. The URL can be bookmarked. */
 @Route("applied")

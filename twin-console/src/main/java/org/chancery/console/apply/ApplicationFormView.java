@@ -23,10 +23,10 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ApplicationDraftService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.ApplicationDraftService;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
 
 /**
  * The application form of a service. Submission is idempotent across double clicks, lost responses and pages restored

@@ -11,10 +11,10 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.node.Engine;
 
 /**
  * Submits an application for the user, or for the citizen whom they serve at the counter.

@@ -9,8 +9,8 @@ import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.NavigationItem;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Configuration;
 
 /** Adds the counter to the menu of counter staff, and counter filings and withdrawal to the case page. */

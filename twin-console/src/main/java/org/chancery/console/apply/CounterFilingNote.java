@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.ConsoleModule;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 
 /** Names the clerk and the applicant of a case that was submitted at the counter. */
 class CounterFilingNote extends Paragraph implements ConsoleModule.CasePanel {

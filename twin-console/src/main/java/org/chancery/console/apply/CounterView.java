@@ -21,9 +21,9 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.users.InvitationService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
 
 /** Lets counter staff choose a service and identify the applicant, and then opens the ordinary application form. */
 @Route(CounterView.PATH)

@@ -11,7 +11,7 @@ import org.chancery.console.shell.DisclosurePanel;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 
 /** Lets the applicant withdraw, after saying what that means. It is offered only while the engine would accept it. */
 class WithdrawalPanel extends Div implements ConsoleModule.CasePanel {

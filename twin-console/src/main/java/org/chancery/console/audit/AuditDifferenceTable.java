@@ -3,7 +3,7 @@ package org.chancery.console.audit;
 import com.vaadin.flow.component.html.Code;
 import java.util.List;
 import org.chancery.console.shell.DataTable;
-import org.chancery.engine.AuditReport.Difference;
+import org.chancery.engine.api.integrity.AuditReport.Difference;
 import org.chancery.ledger.TextSanitizer;
 
 /** A table of the cells in which the live database differs from the ledger. */

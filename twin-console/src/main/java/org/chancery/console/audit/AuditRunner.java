@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.chancery.engine.Actor;
-import org.chancery.engine.AuditReport;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.integrity.AuditReport;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.stereotype.Component;
 
 /** Runs one audit at a time on this node, since each rebuilds the whole state. Always reports an outcome. */

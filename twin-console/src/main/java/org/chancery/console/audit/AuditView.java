@@ -27,9 +27,9 @@ import org.chancery.console.shell.ShardSelector;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.AuditReport;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.integrity.AuditReport;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Rebuilds a shard's state from its ledger and lists every cell of the live database that differs. */
 @Route("audit")

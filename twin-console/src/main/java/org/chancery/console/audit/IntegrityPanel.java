@@ -14,10 +14,10 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.Actor;
-import org.chancery.engine.AuditReport.Difference;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.IntegrityService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.integrity.AuditReport.Difference;
+import org.chancery.engine.api.integrity.IntegrityService;
 
 /** Shows the progress of the background integrity scan and the differing cells, and offers to restore them. */
 class IntegrityPanel extends Section {

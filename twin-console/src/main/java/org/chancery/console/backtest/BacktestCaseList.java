@@ -15,13 +15,13 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.BacktestService.CaseResult;
-import org.chancery.engine.BacktestService.Count;
-import org.chancery.engine.BacktestService.Difference;
-import org.chancery.engine.BacktestService.Kind;
-import org.chancery.engine.BacktestService.Result;
-import org.chancery.engine.BacktestService.Run;
-import org.chancery.engine.BacktestService.Verdict;
+import org.chancery.engine.api.workbench.BacktestService.CaseResult;
+import org.chancery.engine.api.workbench.BacktestService.Count;
+import org.chancery.engine.api.workbench.BacktestService.Difference;
+import org.chancery.engine.api.workbench.BacktestService.Kind;
+import org.chancery.engine.api.workbench.BacktestService.Result;
+import org.chancery.engine.api.workbench.BacktestService.Run;
+import org.chancery.engine.api.workbench.BacktestService.Verdict;
 
 /** Lists the changed and undecided cases, with their values before and after. */
 class BacktestCaseList extends Section {

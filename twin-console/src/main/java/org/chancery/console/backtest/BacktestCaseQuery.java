@@ -3,8 +3,8 @@ package org.chancery.console.backtest;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.workbench.DraftTab;
-import org.chancery.engine.BacktestService.CaseResult;
-import org.chancery.engine.BacktestService.Change;
+import org.chancery.engine.api.workbench.BacktestService.CaseResult;
+import org.chancery.engine.api.workbench.BacktestService.Change;
 
 /**
  * The filter and page of the case list, as given in the URL.

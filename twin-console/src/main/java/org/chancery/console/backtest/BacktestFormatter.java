@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.BpmnElementNames;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.StatisticsFormatter;
-import org.chancery.engine.BacktestService.Assumption;
-import org.chancery.engine.BacktestService.Change;
-import org.chancery.engine.BacktestService.Difference;
-import org.chancery.engine.BacktestService.Kind;
-import org.chancery.engine.BacktestService.Uncertainty;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.BacktestService.Assumption;
+import org.chancery.engine.api.workbench.BacktestService.Change;
+import org.chancery.engine.api.workbench.BacktestService.Difference;
+import org.chancery.engine.api.workbench.BacktestService.Kind;
+import org.chancery.engine.api.workbench.BacktestService.Uncertainty;
 
 /** Formats backtest results in one language, using the names in the draft or, failing that, the active version. */
 final class BacktestFormatter {

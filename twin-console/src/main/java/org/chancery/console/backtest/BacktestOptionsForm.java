@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.BacktestService;
+import org.chancery.engine.api.workbench.BacktestService;
 
 /** A form for selecting the past cases to backtest. */
 class BacktestOptionsForm extends Div {

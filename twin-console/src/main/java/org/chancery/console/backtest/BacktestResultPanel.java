@@ -15,9 +15,9 @@ import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.BacktestService.Count;
-import org.chancery.engine.BacktestService.Result;
-import org.chancery.engine.BacktestService.Run;
+import org.chancery.engine.api.workbench.BacktestService.Count;
+import org.chancery.engine.api.workbench.BacktestService.Result;
+import org.chancery.engine.api.workbench.BacktestService.Run;
 
 /** Shows the full result of a finished backtest. */
 class BacktestResultPanel extends Div {

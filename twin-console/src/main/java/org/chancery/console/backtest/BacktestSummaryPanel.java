@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.chancery.console.shell.MetricTiles;
 import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.BacktestService;
-import org.chancery.engine.BacktestService.Summary;
-import org.chancery.engine.BacktestService.Verdict;
+import org.chancery.engine.api.workbench.BacktestService;
+import org.chancery.engine.api.workbench.BacktestService.Summary;
+import org.chancery.engine.api.workbench.BacktestService.Verdict;
 
 /** Summarises a backtest in one sentence and five counts. */
 public class BacktestSummaryPanel extends Div {

@@ -25,9 +25,9 @@ import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.BacktestService;
-import org.chancery.engine.BacktestService.Run;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.workbench.BacktestService;
+import org.chancery.engine.api.workbench.BacktestService.Run;
 
 /** Shows which past cases a draft would have affected. A run continues if the user leaves, and reappears on return. */
 @Route("workbench/backtest")

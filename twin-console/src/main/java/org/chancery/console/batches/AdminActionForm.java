@@ -13,8 +13,8 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ProcessAdminService.Reason;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 
 /** A form for one operator action: describes its effect, asks for a reason and shows errors without losing input. */
 public class AdminActionForm extends Section {

@@ -14,11 +14,11 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ProcessAdminService.BatchAction;
-import org.chancery.engine.ProcessAdminService.DryRun;
-import org.chancery.engine.ProcessAdminService.Reason;
-import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService.BatchAction;
+import org.chancery.engine.api.admin.ProcessAdminService.DryRun;
+import org.chancery.engine.api.admin.ProcessAdminService.Reason;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 
 /** Shows the dry run of a batch request, with a form that starts a batch for exactly those items. */
 public record BatchLauncher(ProcessAdminContext context, Div container) {

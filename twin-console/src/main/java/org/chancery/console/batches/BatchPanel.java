@@ -15,16 +15,16 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.ModelService;
-import org.chancery.engine.ProcessAdminService.Batch;
-import org.chancery.engine.ProcessAdminService.BatchAction;
-import org.chancery.engine.ProcessAdminService.BatchControl;
-import org.chancery.engine.ProcessAdminService.DryRun;
-import org.chancery.engine.ProcessAdminService.Failure;
-import org.chancery.engine.ProcessAdminService.Reason;
-import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.ProcessAdminService.State;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.admin.ProcessAdminService.Batch;
+import org.chancery.engine.api.admin.ProcessAdminService.BatchAction;
+import org.chancery.engine.api.admin.ProcessAdminService.BatchControl;
+import org.chancery.engine.api.admin.ProcessAdminService.DryRun;
+import org.chancery.engine.api.admin.ProcessAdminService.Failure;
+import org.chancery.engine.api.admin.ProcessAdminService.Reason;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
+import org.chancery.engine.api.admin.ProcessAdminService.State;
+import org.chancery.engine.api.model.ModelService;
 
 /** Shows a batch as it runs. Only changed parts are redrawn, so that buttons do not vanish during a click. */
 class BatchPanel extends Div {

@@ -3,7 +3,7 @@ package org.chancery.console.batches;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
-import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.api.admin.ProcessAdminService.Batch;
 
 /** Shows a batch's progress as a bar and as text. */
 class BatchProgressBar extends Div {

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.Code;
 import java.util.Locale;
 import java.util.TreeMap;
 import org.chancery.console.shell.KeyValueList;
-import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 
 /** Describes a batch request, in the same way before and after it is started. */
 class BatchRequestDetails extends KeyValueList {

@@ -16,9 +16,9 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ProcessAdminService.Batch;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService.Batch;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Lists the latest batches, or shows the batch whose id is in the URL. */
 @Route("batches")

@@ -12,8 +12,8 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ProcessAdminService;
+import org.chancery.engine.api.admin.ProcessAdminService;
+import org.chancery.engine.api.node.Engine;
 
 /** Services and name lookups shared by the process administration views. */
 public record ProcessAdminContext(

@@ -13,9 +13,9 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ApplicationDraftService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.ApplicationDraftService;
+import org.chancery.engine.api.node.Engine;
 
 /** Lists the user's unsent applications. Hidden if there are none. */
 class ApplicationDraftList extends Section {

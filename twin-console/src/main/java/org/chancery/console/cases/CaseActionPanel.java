@@ -14,9 +14,9 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.task.UserTaskService;
 
 /** Says what a case needs from the user, and whether it is stuck. */
 class CaseActionPanel extends Div {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ServiceOutline;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ServiceOutline;
 
 /** Finds what has changed in a case since the previous round of a task. */
 final class CaseChanges {

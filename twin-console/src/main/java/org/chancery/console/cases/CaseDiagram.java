@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.Engine;
 
 /** Shows a case's model with its current and completed elements. The large diagram library loads only once it is opened. */
 class CaseDiagram extends Div {

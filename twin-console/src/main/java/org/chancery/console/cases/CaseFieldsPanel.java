@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ServiceOutline;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ServiceOutline;
 
 /** Shows the data entered and decided in a case, as far as the user may see it. */
 public class CaseFieldsPanel extends Section {

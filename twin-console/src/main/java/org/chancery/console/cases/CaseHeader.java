@@ -10,9 +10,9 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseCertificationService;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.cases.CaseCertificationService;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Shows a case's title, public status and dates. */
 class CaseHeader extends Div {

@@ -21,8 +21,8 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.Engine;
 
 /**
  * Lists a case's steps, grouped by ledger entry, each with its receipt. Technical details (variables, decisions,

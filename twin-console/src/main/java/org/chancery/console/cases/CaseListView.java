@@ -27,11 +27,11 @@ import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelService;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Lists the cases that the user may see, newest first. The search text and page are in the URL. */
 @Route("cases")

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.ServiceOutline;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.api.model.ServiceOutline;
 
 /** Shows a decided case's outcome with its documents and results, or with its reasons and how to challenge it. */
 class CaseOutcomePanel extends Section {

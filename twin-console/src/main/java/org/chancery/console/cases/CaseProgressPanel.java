@@ -13,10 +13,10 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
 
 /** Shows the model, current position and history of a task's case in two tabs. Refreshes automatically. */
 public class CaseProgressPanel extends Section {

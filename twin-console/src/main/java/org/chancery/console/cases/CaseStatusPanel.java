@@ -8,7 +8,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.Locale;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 
 /** Lists a case's current steps, as the text alternative to its diagram. */
 class CaseStatusPanel extends Div {

@@ -1,7 +1,7 @@
 package org.chancery.console.cases;
 
 import com.vaadin.flow.component.html.Span;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 
 /** A tag that shows a case's public status. */
 public class CaseStatusTag extends Span {

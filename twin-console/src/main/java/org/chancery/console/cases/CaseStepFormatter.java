@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.module.EngineModules;
 
 /**
  * Formats a case step as text.

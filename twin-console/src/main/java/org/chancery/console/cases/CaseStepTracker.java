@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ServiceOutline;
-import org.chancery.engine.ServiceOutline.Task;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ServiceOutline;
+import org.chancery.engine.api.model.ServiceOutline.Task;
 
 /** Lists a case's progress in plain words, with one line per department. */
 class CaseStepTracker extends OrderedList {

@@ -36,13 +36,13 @@ import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.sla.SlaPanel;
 import org.chancery.console.sla.SlaPanelFactory;
-import org.chancery.engine.CaseCertificationService;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.PublicCaseService;
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseCertificationService;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.api.transparency.PublicCaseService;
 
 /** Shows a case: its outcome, what it needs from the user and its progress, with everything else in tabs. */
 @Route("case")

@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.engine.WitnessProgress;
-import org.chancery.engine.WitnessProgress.CheckSummary;
+import org.chancery.engine.api.cases.WitnessProgress;
+import org.chancery.engine.api.cases.WitnessProgress.CheckSummary;
 import org.chancery.ledger.CheckerFailure;
 
 /** Shows, per witness, how far it has cosigned the log and checked a case, and when. */

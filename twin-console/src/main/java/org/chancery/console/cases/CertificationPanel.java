@@ -19,7 +19,7 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.StructuredMessageParagraph;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.api.cases.CaseCertificationService;
 
 /** Shows a case's certification: the signatures with their times, the findings and who recorded them. */
 class CertificationPanel extends Div {

@@ -3,7 +3,7 @@ package org.chancery.console.cases;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.shell.ShardUrls;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 
 /** The record in which the other case logged its side of a message. It is public, but that case is not shown. */
 record CounterpartRecord(String shard, long entry) {

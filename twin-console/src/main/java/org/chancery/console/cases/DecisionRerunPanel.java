@@ -15,10 +15,10 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.diagram.DecisionTableViewer;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.DecisionReevaluation;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.DecisionReevaluation;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.api.node.Engine;
 
 /** A button that re-evaluates a recorded decision, and the result. */
 class DecisionRerunPanel extends Div {

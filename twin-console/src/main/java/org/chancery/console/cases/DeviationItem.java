@@ -14,9 +14,9 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.StructuredMessageParagraph;
 import org.chancery.console.shell.TermNameResolver;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseCertificationService;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.ledger.TextSanitizer;
 
 /** Shows one finding of a case. Authorised users can propose a reason for it or confirm another user's proposal. */

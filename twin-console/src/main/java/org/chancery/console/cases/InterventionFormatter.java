@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ProcessAdminService.Reason;
+import org.chancery.engine.api.admin.ProcessAdminService.Reason;
+import org.chancery.engine.api.cases.CaseService;
 
 /** Describes an operator's intervention in a case: the state before and after, and the reason. */
 record InterventionFormatter(CaseStepFormatter formatter) {

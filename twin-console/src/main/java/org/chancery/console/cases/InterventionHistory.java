@@ -11,8 +11,8 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
 
 /** Lists the manual interventions in a case, newest first, each with its ledger entry. */
 public class InterventionHistory extends Div {

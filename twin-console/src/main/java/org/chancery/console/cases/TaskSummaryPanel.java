@@ -26,14 +26,14 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.CaseService.Field;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ServiceOutline;
-import org.chancery.engine.ServiceOutline.Source;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.CaseService.Field;
+import org.chancery.engine.api.model.ServiceOutline;
+import org.chancery.engine.api.model.ServiceOutline.Source;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.task.UserTaskService;
 import tools.jackson.databind.json.JsonMapper;
 
 /**

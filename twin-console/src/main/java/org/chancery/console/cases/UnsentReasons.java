@@ -2,7 +2,7 @@ package org.chancery.console.cases;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.api.cases.CaseCertificationService;
 
 /** Preserves typed but unsent reasons across redraws while the view shows the same case. */
 class UnsentReasons {

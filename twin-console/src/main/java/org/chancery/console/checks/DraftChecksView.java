@@ -12,7 +12,7 @@ import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** Shows the errors that block a draft's release, and its warnings. The checks run in the background. */
 @Route("workbench/checks")

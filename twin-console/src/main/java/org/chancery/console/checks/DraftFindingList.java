@@ -22,8 +22,8 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.ModelCheckService.Result;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.workbench.ModelCheckService.Result;
 
 /**
  * Shows whether a draft can be released, then its findings by file, errors first, each linked to its element in the

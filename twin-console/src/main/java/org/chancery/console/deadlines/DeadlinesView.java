@@ -28,12 +28,12 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.console.sla.SlaFormatter;
 import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.console.sla.SlaStatusTag;
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.SlaService.Page;
-import org.chancery.engine.SlaService.SlaStatus;
-import org.chancery.engine.SlaService.Watchlist;
-import org.chancery.engine.SlaService.WatchlistEntry;
+import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.sla.SlaService;
+import org.chancery.engine.api.sla.SlaService.Page;
+import org.chancery.engine.api.sla.SlaService.SlaStatus;
+import org.chancery.engine.api.sla.SlaService.Watchlist;
+import org.chancery.engine.api.sla.SlaService.WatchlistEntry;
 
 /**
  * Lists the at-risk, overdue and closed-late cases in a supervisor's departments. The list and page are in the URL;

@@ -12,8 +12,8 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UserPreferences;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
 

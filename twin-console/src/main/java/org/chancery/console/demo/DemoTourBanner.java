@@ -16,9 +16,9 @@ import org.chancery.console.security.DemoPersonaForm;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.Engine;
 
 /**
  * Leads through one business registration. The next step follows from the state of the case, whose number is kept in a

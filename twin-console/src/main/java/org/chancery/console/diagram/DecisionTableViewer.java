@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.DecisionModel;
+import org.chancery.engine.api.model.DecisionModel;
 
 /**
  * Renders a decision as a read-only HTML table. Rows, columns and cells can be highlighted, always with a label as well

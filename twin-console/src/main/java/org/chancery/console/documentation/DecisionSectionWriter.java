@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.chancery.console.diagram.DecisionTableViewer;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.DecisionModel.Column;
-import org.chancery.engine.DecisionModel.Rule;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.api.model.DecisionModel.Column;
+import org.chancery.engine.api.model.DecisionModel.Rule;
 import org.jsoup.nodes.Element;
 
 /** Writes a decision into the printable documentation. */

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Span;
 import java.nio.charset.StandardCharsets;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelRevisionRef;
 import org.springframework.web.util.UriUtils;
 
 /** Links to a revision's documentation in the user's language, as HTML and as PDF, each in a new tab. */

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.jsoup.nodes.Document;
 import org.springframework.stereotype.Component;
 

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 import java.util.Optional;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** Shows the result of the last action in a section of the page, and announces it to screen readers. */
 class ActionFeedback extends Div {

@@ -2,8 +2,8 @@ package org.chancery.console.documents;
 
 import com.vaadin.flow.component.html.ListItem;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DocumentService.Comment;
-import org.chancery.engine.DocumentService.State;
+import org.chancery.engine.api.document.DocumentService.Comment;
+import org.chancery.engine.api.document.DocumentService.State;
 
 /** Shows one comment with its author, time and unread status. */
 class CaseCommentItem extends ListItem {

@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.DocumentService.Comment;
-import org.chancery.engine.DocumentService.Party;
-import org.chancery.engine.DocumentService.State;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.document.DocumentService;
+import org.chancery.engine.api.document.DocumentService.Comment;
+import org.chancery.engine.api.document.DocumentService.Party;
+import org.chancery.engine.api.document.DocumentService.State;
 
 /** Lists a case's comments, oldest first, with a field for adding one. */
 class CaseCommentList extends Div {

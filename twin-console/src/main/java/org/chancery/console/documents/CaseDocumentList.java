@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DocumentService.Document;
-import org.chancery.engine.DocumentService.Party;
-import org.chancery.engine.DocumentService.State;
+import org.chancery.engine.api.document.DocumentService.Document;
+import org.chancery.engine.api.document.DocumentService.Party;
+import org.chancery.engine.api.document.DocumentService.State;
 
 /** Lists a case's documents as links, with an upload field. */
 class CaseDocumentList extends Div {

@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.Paragraph;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DocumentService.DocumentSet;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.document.DocumentService.DocumentSet;
 
 /** Shows a case's documents and comments in two tabs. Only changed lists are redrawn, which preserves input. */
 class CaseDocumentsPanel extends Div {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.DocumentService.Party;
+import org.chancery.engine.api.document.DocumentService.Party;
 
 /** Lets an author select the data subjects of a document or comment, whose erasure also erases it. */
 class DataSubjectSelector extends Div {

@@ -11,8 +11,8 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.document.DocumentService;
+import org.chancery.engine.api.node.Engine;
 
 /** Creates case document panels and holds their dependencies. */
 public final class DocumentPanelFactory {

@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.FileUploadField;
 import org.chancery.console.shell.FileUploadHandler;
-import org.chancery.engine.DocumentPolicy;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.document.DocumentPolicy;
+import org.chancery.engine.api.document.DocumentService;
 
 /** Attaches a document to a case. */
 class DocumentUploadField extends FileUploadField {

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.DocumentService.InternalStatus;
+import org.chancery.engine.api.document.DocumentService.InternalStatus;
 
 /** Shows and changes a case's internal status in the user's organisation. */
 class InternalStatusForm extends Div {

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.UserAccount;
 
 /** Resolves mentions in comments: {@code @} followed by a clerk's user name. */
 record MentionResolver(AccountStore accounts, DisplayNameResolver people) {

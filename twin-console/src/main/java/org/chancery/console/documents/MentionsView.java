@@ -15,9 +15,9 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.DocumentService.Mention;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.document.DocumentService;
+import org.chancery.engine.api.document.DocumentService.Mention;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Lists the comments that mention the user, unread ones first. */
 @Route("mentions")

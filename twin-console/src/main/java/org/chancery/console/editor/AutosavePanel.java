@@ -16,8 +16,8 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Saves each change. Rejected changes are retained and shown with the error until they are saved or discarded. */
 class AutosavePanel extends Div {

@@ -2,7 +2,7 @@ package org.chancery.console.editor;
 
 import com.vaadin.flow.component.dependency.NpmPackage;
 import java.util.Map;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Edits a DMN file's diagram, tables and expressions in dmn-js. */
 @NpmPackage(value = "dmn-js", version = "17.10.2")

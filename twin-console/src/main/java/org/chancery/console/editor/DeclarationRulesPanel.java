@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.util.DefaultIndenter;

@@ -17,10 +17,10 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.DraftService.Comment;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.workbench.DraftService;
+import org.chancery.engine.api.workbench.DraftService.Comment;
 
 /** Lists a file's comments, unresolved ones first, with a form for commenting on the selected element. */
 class DraftCommentList extends EditorAnnotationList {

@@ -21,7 +21,7 @@ import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Edits a draft's files, one at a time. The URL may select a {@code file} and an {@code element} in it. */
 @Route("workbench/edit")

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 import tools.jackson.databind.json.JsonMapper;
 
 /**

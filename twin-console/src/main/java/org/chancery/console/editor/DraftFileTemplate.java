@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.module.EngineModules;
 
 /**
  * A type of file that can be added to a draft, with its initial content. The file's name is also its key.

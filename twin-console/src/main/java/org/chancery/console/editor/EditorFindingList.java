@@ -17,11 +17,11 @@ import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.ModelCheckService.Result;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ModelCheckService.Result;
 
 /** Lists a file's check results. Checks run in the background, one at a time, and skip intermediate saves. */
 class EditorFindingList extends EditorAnnotationList {

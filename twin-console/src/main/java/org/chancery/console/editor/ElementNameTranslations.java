@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Reads and updates the {@code element.<id>} lines in a process's two text files, leaving other lines unchanged. */
 final class ElementNameTranslations {

@@ -1,7 +1,7 @@
 package org.chancery.console.editor;
 
 import java.util.List;
-import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 

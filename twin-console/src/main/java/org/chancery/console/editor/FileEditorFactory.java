@@ -3,7 +3,7 @@ package org.chancery.console.editor;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Selects the editor for a file type. */
 final class FileEditorFactory {

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Edits a form in the form-js editor. Field labels are stored in the texts of the process that uses the form. */
 @NpmPackage(value = "@bpmn-io/form-js-editor", version = "1.23.0")

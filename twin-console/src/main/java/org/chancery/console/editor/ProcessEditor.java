@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.TemplateDescriptor;
 
 /** Edits a BPMN file in the bpmn-js modeller, and updates the element names in the process's texts. */
 @NpmPackage(value = "bpmn-js", version = "18.31.1")

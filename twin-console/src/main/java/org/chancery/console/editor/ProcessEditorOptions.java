@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.TemplateDescriptor;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.module.EngineModules;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 

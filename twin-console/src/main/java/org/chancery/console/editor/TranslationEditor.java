@@ -1,7 +1,7 @@
 package org.chancery.console.editor;
 
 import java.util.Map;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Edits a text file side by side with its counterpart in the other language. */
 final class TranslationEditor extends DraftFileEditor {

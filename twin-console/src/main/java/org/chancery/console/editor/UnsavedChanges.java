@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** One window's unsaved changes and the texts they are based on, so that it never silently overwrites other edits. */
 final class UnsavedChanges {

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
-import org.chancery.engine.ErasureService.AffectedDocument;
+import org.chancery.engine.api.erasure.ErasureService.AffectedDocument;
 
 /** Previews the documents and comments that an erasure would remove, before it is requested or confirmed. */
 class AffectedDocumentsPanel extends Div {

@@ -10,13 +10,13 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ErasureService.Erasure;
-import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.ErasureService.State;
-import org.chancery.engine.PartyService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.PartyService;
+import org.chancery.engine.api.erasure.ErasureService.Erasure;
+import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
+import org.chancery.engine.api.erasure.ErasureService.State;
+import org.chancery.engine.api.node.Engine;
 
 /** The section of the case page in which applicants and parties request their erasure and see its status. */
 public class ApplicantErasurePanel extends Section {

@@ -13,12 +13,12 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ErasureService.DataSubject;
-import org.chancery.engine.ErasureService.Hold;
-import org.chancery.engine.ErasureService.HoldKind;
-import org.chancery.engine.ErasureService.LegalBasis;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.erasure.ErasureService.DataSubject;
+import org.chancery.engine.api.erasure.ErasureService.Hold;
+import org.chancery.engine.api.erasure.ErasureService.HoldKind;
+import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
+import org.chancery.engine.api.node.Engine;
 
 /** Lists a case's data subjects and offers to request the erasure of each, after showing any holds. */
 class DataSubjectsPanel extends Section {

@@ -8,10 +8,10 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ApprovalBar;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.ErasureService.Progress;
-import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.erasure.ErasureService;
+import org.chancery.engine.api.erasure.ErasureService.Progress;
+import org.chancery.engine.api.erasure.ErasureService.State;
 
 /** Shows an erasure's subject and status, and lets the data officer decide on it if permitted. */
 public class ErasureDecisionPanel extends Section {

@@ -13,15 +13,15 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.ReceiptLink;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ErasureService.AffectedDocument;
-import org.chancery.engine.ErasureService.DataSubject;
-import org.chancery.engine.ErasureService.Erasure;
-import org.chancery.engine.ErasureService.Hold;
-import org.chancery.engine.ErasureService.LegalHold;
-import org.chancery.engine.ErasureService.Progress;
-import org.chancery.engine.ErasureService.State;
-import org.chancery.engine.NotificationService;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.erasure.ErasureService.AffectedDocument;
+import org.chancery.engine.api.erasure.ErasureService.DataSubject;
+import org.chancery.engine.api.erasure.ErasureService.Erasure;
+import org.chancery.engine.api.erasure.ErasureService.Hold;
+import org.chancery.engine.api.erasure.ErasureService.LegalHold;
+import org.chancery.engine.api.erasure.ErasureService.Progress;
+import org.chancery.engine.api.erasure.ErasureService.State;
+import org.chancery.engine.api.notification.NotificationService;
 
 /** Formats erasures in the user's language. */
 public final class ErasureFormatter {

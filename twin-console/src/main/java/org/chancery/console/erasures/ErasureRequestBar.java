@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ErasureService.LegalBasis;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 
 /** Lets an officer choose a reason and request an erasure, then opens the request. */
 public class ErasureRequestBar extends Div {

@@ -3,7 +3,7 @@ package org.chancery.console.erasures;
 import com.vaadin.flow.component.Component;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.ErasureService.Progress;
+import org.chancery.engine.api.erasure.ErasureService.Progress;
 
 /**
  * Adds, as a bean, a feature's data subjects to the erasures page. Methods run in the data officer's session.

@@ -28,10 +28,10 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ErasureService.Progress;
-import org.chancery.engine.ErasureService.State;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.erasure.ErasureService.Progress;
+import org.chancery.engine.api.erasure.ErasureService.State;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /**
  * Lets data officers request erasures and decide on others' requests. The URL selects a search for data subjects,

@@ -13,9 +13,9 @@ import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.ErasureService.HoldReason;
-import org.chancery.engine.ErasureService.LegalHold;
+import org.chancery.engine.api.erasure.ErasureService;
+import org.chancery.engine.api.erasure.ErasureService.HoldReason;
+import org.chancery.engine.api.erasure.ErasureService.LegalHold;
 
 /** Shows a case's legal hold, and lets a data officer place or release it. */
 class LegalHoldPanel extends Div {

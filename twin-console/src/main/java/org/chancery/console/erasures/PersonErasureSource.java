@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.Anchor;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.api.erasure.ErasureService.Erasure;
+import org.chancery.engine.api.node.Engine;
 
 /** The persons named in cases. */
 record PersonErasureSource(Engine engine, ErrorMessages errors, ErasureFormatter formatter)

@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.FileUploadHandler;
-import org.chancery.engine.DocumentPolicy;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.document.DocumentPolicy;
+import org.chancery.engine.api.document.DocumentService;
 import tools.jackson.databind.JsonNode;
 
 /** Attaches the files chosen in a form's file fields to a case. Until then they stay in the browser. */

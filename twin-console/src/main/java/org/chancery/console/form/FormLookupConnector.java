@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.springframework.web.context.support.WebApplicationContextUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -2,7 +2,7 @@ package org.chancery.console.form;
 
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 
 /** Supplies the choices of form fields that have a {@code lookup}. A feature implements it as a Spring bean. */
 public interface SuggestionProvider {

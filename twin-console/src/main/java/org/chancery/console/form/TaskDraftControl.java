@@ -14,10 +14,10 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DocumentService;
-import org.chancery.engine.DocumentService.Draft;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.document.DocumentService;
+import org.chancery.engine.api.document.DocumentService.Draft;
+import org.chancery.engine.api.task.UserTaskService;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 

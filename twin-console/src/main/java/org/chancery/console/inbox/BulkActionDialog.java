@@ -28,13 +28,13 @@ import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.BulkTaskOperation;
-import org.chancery.engine.BulkTaskOperation.Action;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.FilterOptions;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.task.BulkTaskOperation;
+import org.chancery.engine.api.task.BulkTaskOperation.Action;
+import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.task.InboxService.FilterOptions;
+import org.chancery.engine.api.task.UserTaskService;
 
 /**
  * Applies one action to the selected tasks: shows the exact request and its dry run, the progress, the result and undo.

@@ -10,8 +10,8 @@ import org.chancery.console.cases.CaseStatusTag;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService.Summary;
-import org.chancery.engine.InboxService;
+import org.chancery.engine.api.cases.CaseService.Summary;
+import org.chancery.engine.api.task.InboxService;
 
 /** Lists the matching cases below the task search results, including ended cases and those at other departments. */
 final class CaseSearchResults extends Section {

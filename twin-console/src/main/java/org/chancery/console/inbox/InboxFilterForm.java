@@ -15,13 +15,13 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.InboxService.Column;
-import org.chancery.engine.InboxService.Condition;
-import org.chancery.engine.InboxService.Condition.Operator;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.FilterOptions;
-import org.chancery.engine.InboxService.Sort;
-import org.chancery.engine.InboxService.Step;
+import org.chancery.engine.api.task.InboxService.Column;
+import org.chancery.engine.api.task.InboxService.Condition;
+import org.chancery.engine.api.task.InboxService.Condition.Operator;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.FilterOptions;
+import org.chancery.engine.api.task.InboxService.Sort;
+import org.chancery.engine.api.task.InboxService.Step;
 
 /** Filters the list by service, step and case data, and sorts it. Changes take effect only when applied. */
 class InboxFilterForm extends Div {

@@ -11,16 +11,16 @@ import org.chancery.console.cases.FieldValueFormatter;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.InboxService.Column;
-import org.chancery.engine.InboxService.Condition;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.FilterOptions;
-import org.chancery.engine.InboxService.Jurisdiction;
-import org.chancery.engine.InboxService.NextResult;
-import org.chancery.engine.InboxService.Row;
-import org.chancery.engine.InboxService.Step;
-import org.chancery.engine.InboxService.Urgency;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.task.InboxService.Column;
+import org.chancery.engine.api.task.InboxService.Condition;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.FilterOptions;
+import org.chancery.engine.api.task.InboxService.Jurisdiction;
+import org.chancery.engine.api.task.InboxService.NextResult;
+import org.chancery.engine.api.task.InboxService.Row;
+import org.chancery.engine.api.task.InboxService.Step;
+import org.chancery.engine.api.task.InboxService.Urgency;
+import org.chancery.engine.api.task.UserTaskService;
 
 /** Formats inbox filters, columns and urgency in the user's language. */
 record InboxFormatter(

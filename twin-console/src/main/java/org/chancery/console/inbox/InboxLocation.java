@@ -13,11 +13,11 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.InboxService.Condition;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.Scope;
-import org.chancery.engine.InboxService.Sort;
-import org.chancery.engine.InboxService.Urgency;
+import org.chancery.engine.api.task.InboxService.Condition;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.Scope;
+import org.chancery.engine.api.task.InboxService.Sort;
+import org.chancery.engine.api.task.InboxService.Urgency;
 
 /**
  * The state of the inbox, as encoded in its URL. A colleague who opens the link sees the same list, limited to the

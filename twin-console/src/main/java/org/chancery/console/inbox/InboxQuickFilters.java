@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.FilterOptions;
-import org.chancery.engine.InboxService.SavedFilter;
-import org.chancery.engine.InboxService.Scope;
-import org.chancery.engine.InboxService.Urgency;
+import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.FilterOptions;
+import org.chancery.engine.api.task.InboxService.SavedFilter;
+import org.chancery.engine.api.task.InboxService.Scope;
+import org.chancery.engine.api.task.InboxService.Urgency;
 
 /** Links to the default lists, jurisdictions and saved filters, each with its task count. */
 class InboxQuickFilters extends Div {

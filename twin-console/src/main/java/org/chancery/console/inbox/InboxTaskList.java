@@ -21,14 +21,14 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.BulkTaskOperation;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.Column;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.Page;
-import org.chancery.engine.InboxService.Row;
-import org.chancery.engine.TaskIdSet;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.task.BulkTaskOperation;
+import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.task.InboxService.Column;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.Page;
+import org.chancery.engine.api.task.InboxService.Row;
+import org.chancery.engine.api.task.TaskIdSet;
 
 /**
  * One page of tasks. Rows move only on request: new tasks are counted above the list, and removed ones stay in place,

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.InboxService.Column;
-import org.chancery.engine.InboxService.Row;
-import org.chancery.engine.InboxService.Value;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.task.InboxService.Column;
+import org.chancery.engine.api.task.InboxService.Row;
+import org.chancery.engine.api.task.InboxService.Value;
+import org.chancery.engine.api.task.UserTaskService;
 
 /** One row of the task list. Updates never change its height, so the rows below do not move. */
 class InboxTaskRow extends ListItem {

@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.FilterOptions;
-import org.chancery.engine.InboxService.SavedFilter;
-import org.chancery.engine.InboxService.Scope;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.FilterOptions;
+import org.chancery.engine.api.task.InboxService.SavedFilter;
+import org.chancery.engine.api.task.InboxService.Scope;
 
 /** The controls that select a list: search, quick links, and collapsible forms to filter, sort and save. */
 class InboxToolbar extends Div {

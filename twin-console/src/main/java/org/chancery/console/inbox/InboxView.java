@@ -31,15 +31,15 @@ import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.BulkTaskOperation;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.FilterOptions;
-import org.chancery.engine.InboxService.NextResult;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.task.BulkTaskOperation;
+import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.task.InboxService.FilterOptions;
+import org.chancery.engine.api.task.InboxService.NextResult;
 
 /** The open tasks, next to the selected task. The filter, order, page, selection and task are in the URL. */
 @Route("inbox")

@@ -11,11 +11,11 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.FilterOptions;
-import org.chancery.engine.InboxService.SavedFilter;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.FilterOptions;
+import org.chancery.engine.api.task.InboxService.SavedFilter;
 
 /** Saves the current filter and sort order for the user or a department, and removes saved filters. */
 class SaveFilterForm extends Div {

@@ -19,9 +19,9 @@ import org.chancery.console.form.TaskForm;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.task.UserTaskService;
 
 /** Shows one task: its case in tabs, beside a panel with the editable fields. Only the assignee can fill them in. */
 class TaskPanel extends Div {

@@ -16,8 +16,8 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.sla.SlaPanelFactory;
-import org.chancery.engine.Engine;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.task.UserTaskService;
 
 /** Creates task panels and holds their dependencies. */
 public final class TaskPanelFactory {

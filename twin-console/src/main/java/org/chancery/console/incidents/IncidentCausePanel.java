@@ -22,10 +22,10 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ProcessAdminService.Cause;
-import org.chancery.engine.ProcessAdminService.Incident;
-import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService.Cause;
+import org.chancery.engine.api.admin.ProcessAdminService.Incident;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 
 /** Shows one incident cause: the failure, the operators' note and its incidents, to retry singly or all at once. */
 class IncidentCausePanel extends Div {

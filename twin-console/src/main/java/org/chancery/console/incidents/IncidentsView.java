@@ -18,8 +18,8 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ProcessAdminService.Cause;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.admin.ProcessAdminService.Cause;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Lists incidents grouped by cause, or shows the cause given in the URL. */
 @Route("incidents")

@@ -17,12 +17,12 @@ import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ProcessAdminService;
-import org.chancery.engine.ProcessAdminService.ExecutionState;
-import org.chancery.engine.ProcessAdminService.Incident;
-import org.chancery.engine.ProcessAdminService.Modification;
-import org.chancery.engine.ProcessAdminService.Reason;
-import org.chancery.engine.ProcessAdminService.Variable;
+import org.chancery.engine.api.admin.ProcessAdminService;
+import org.chancery.engine.api.admin.ProcessAdminService.ExecutionState;
+import org.chancery.engine.api.admin.ProcessAdminService.Incident;
+import org.chancery.engine.api.admin.ProcessAdminService.Modification;
+import org.chancery.engine.api.admin.ProcessAdminService.Reason;
+import org.chancery.engine.api.admin.ProcessAdminService.Variable;
 
 /**
  * Opens the forms for intervening in a case. Each is based on the case state that was displayed.

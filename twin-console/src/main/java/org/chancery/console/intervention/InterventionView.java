@@ -28,10 +28,10 @@ import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ProcessAdminService.ExecutionState;
-import org.chancery.engine.ProcessAdminService.Incident;
-import org.chancery.engine.ProcessAdminService.Variable;
+import org.chancery.engine.api.admin.ProcessAdminService.ExecutionState;
+import org.chancery.engine.api.admin.ProcessAdminService.Incident;
+import org.chancery.engine.api.admin.ProcessAdminService.Variable;
+import org.chancery.engine.api.cases.CaseService;
 
 /** Lets an operator modify the case given in the URL. An open form retains the state that it was opened with. */
 @Route("intervene")

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.console.shell.StructuredMessageParagraph;
 import org.chancery.console.shell.TermNameResolver;
-import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.ledger.TextSanitizer;
 
 /** Renders a witness's findings as signed, adding a localised explanation if this node has the same finding. */

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ProcessAdminService.Mapping;
-import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.api.admin.ProcessAdminService.Mapping;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 
 /** Lists each element with waiting cases, its migration target and any obstacle. */
 class MigrationMappingTable extends Div {

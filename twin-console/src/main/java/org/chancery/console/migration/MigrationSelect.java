@@ -4,7 +4,7 @@ import com.vaadin.flow.component.UI;
 import java.util.Map;
 import java.util.function.Function;
 import org.chancery.console.shell.HtmlSelect;
-import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 
 /** A select in the wizard. On change, it navigates to the URL of the resulting request and regains the focus. */
 class MigrationSelect extends HtmlSelect {

@@ -27,9 +27,9 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ProcessAdminService.Mapping;
-import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService.Mapping;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 
 /** A wizard that migrates one version's cases to a newer version. Both versions and the mapping are in the URL. */
 @Route(MigrationView.ROUTE)

@@ -23,10 +23,10 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ProcessAdminService.Request;
-import org.chancery.engine.ProcessAdminService.Service;
-import org.chancery.engine.ProcessAdminService.Version;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
+import org.chancery.engine.api.admin.ProcessAdminService.Service;
+import org.chancery.engine.api.admin.ProcessAdminService.Version;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Lists each service with the versions that its cases run on. */
 @Route("versions")

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.console.diagram.DecisionTableViewer;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.ModelDiffService.Change;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
 
 /** Shows one revision of a file's decisions, changed ones first, with rows, columns and cells highlighted. */
 class DecisionDiffPanel extends Div {

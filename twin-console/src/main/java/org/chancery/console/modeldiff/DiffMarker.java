@@ -2,7 +2,7 @@ package org.chancery.console.modeldiff;
 
 import java.util.Locale;
 import org.chancery.console.diagram.DecisionTableViewer.Tone;
-import org.chancery.engine.ModelDiffService.Change;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
 
 /** The kind of change to an item between two revisions. */
 enum DiffMarker {

@@ -3,8 +3,8 @@ package org.chancery.console.modeldiff;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.ModelDiffService.Change;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
 
 /**
  * One of the two revisions in a comparison.

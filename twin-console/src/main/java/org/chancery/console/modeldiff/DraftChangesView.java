@@ -10,7 +10,7 @@ import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelRevisionRef;
 
 /** Compares a draft with its base, or with the revision in the URL parameter {@code before}. */
 @Route("workbench/changes")

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ModelDiffService.Change;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ModelDiffService.Change;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
 
 /** Lists changes with their severity in the given order, or states that there are none. */
 public class ModelChangeList extends Div {

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ModelDiffService.Change;
-import org.chancery.engine.ModelDiffService.Severity;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
+import org.chancery.engine.api.workbench.ModelDiffService.Severity;
 
 /** Compares two revisions: change counts by severity, the list of changes and the files side by side. */
 class ModelDiffPanel extends Div {

@@ -14,7 +14,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelRevisionRef;
 
 /** Compares the revisions in the URL parameters {@code before} and {@code after}. The URL is a permalink. */
 @Route("workbench/compare")

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.workbench.DraftService;
 
 /** Finds the revisions that a user may compare, and their titles. */
 record RevisionLookup(WorkbenchContext context, Actor actor, Locale locale) {

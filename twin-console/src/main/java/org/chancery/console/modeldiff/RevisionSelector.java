@@ -14,7 +14,7 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelRevisionRef;
 
 /** Selects the revisions to compare and offers a link for sharing the comparison. */
 class RevisionSelector extends Div {

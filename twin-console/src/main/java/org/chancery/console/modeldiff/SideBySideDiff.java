@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ModelDiffService.Change;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
 
 /** Shows both revisions of one changed file with the differences highlighted. {@code changes.js} synchronises them. */
 class SideBySideDiff extends Section {

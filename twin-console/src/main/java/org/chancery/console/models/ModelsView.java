@@ -26,9 +26,9 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ModelService;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
 
 /** Lists all deployed versions and shows the diagram of the one selected in the URL. */
 @Route("models")

@@ -12,8 +12,8 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.ClusterNodeService;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.ClusterNodeService;
 import org.chancery.ledger.ClusterMembership;
 import org.chancery.ledger.NodeRole;
 

@@ -10,8 +10,8 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ApprovalBar;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ClusterNodeService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.ClusterNodeService;
 
 /** Shows one membership change with its proposer, and lets the user decide on it if permitted. */
 class MembershipChangeItem extends Div {

@@ -2,7 +2,7 @@ package org.chancery.console.notifications;
 
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.NotificationChannel;
+import org.chancery.engine.api.notification.NotificationChannel;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -13,9 +13,9 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.NotificationService;
-import org.chancery.engine.NotificationService.Contact;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.notification.NotificationService;
+import org.chancery.engine.api.notification.NotificationService.Contact;
 
 /** Edits the applicant's address for one channel. Messages use the language in which the address was entered. */
 class NotificationContactForm extends Section {

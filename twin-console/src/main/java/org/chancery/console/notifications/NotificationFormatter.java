@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.NotificationService.CaseNotification;
-import org.chancery.engine.NotificationService.Kind;
+import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.api.notification.NotificationService.CaseNotification;
+import org.chancery.engine.api.notification.NotificationService.Kind;
 
 /** Formats notifications, with the same wording on screen and in every channel. */
 public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) {

@@ -8,9 +8,9 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnreadCountBadge;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.NotificationService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.notification.NotificationService;
 import org.springframework.context.annotation.Configuration;
 
 /** Adds the applicant's notifications to the menu. */

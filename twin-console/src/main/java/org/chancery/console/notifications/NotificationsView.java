@@ -27,9 +27,9 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.NotificationService;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.notification.NotificationService;
 
 /** Lists an applicant's notifications, newest first, and their delivery channels. The list size is in the URL. */
 @Route("notifications")

@@ -10,8 +10,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.EngineConfig;
+import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.sla.BusinessCalendar;
 import org.springframework.stereotype.Component;
 
 /** Reports the days covered by the holiday calendars, since a long-running node never logs the start-up warning. */

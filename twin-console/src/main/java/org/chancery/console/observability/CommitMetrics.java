@@ -7,8 +7,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.chancery.engine.CommitTiming;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.CommitTiming;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.stereotype.Component;
 
 /** Metrics on commit latency at the commit gate and on the reasons for rejections. */

@@ -1,8 +1,8 @@
 package org.chancery.console.observability;
 
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.EngineAvailability;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.i18n.LocaleContextHolder;

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineAvailability;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.NodeWorkload;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.EngineAvailability;
+import org.chancery.engine.api.node.NodeWorkload;
 
 /** A node's metrics for one shard: its role, its replication progress and its workload. */
 class NodeMetrics implements MeterBinder {

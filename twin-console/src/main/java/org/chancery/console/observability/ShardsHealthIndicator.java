@@ -2,7 +2,7 @@ package org.chancery.console.observability;
 
 import java.util.List;
 import org.chancery.console.shell.ShardState;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;

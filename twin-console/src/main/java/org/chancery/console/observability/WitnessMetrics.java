@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceService;
 import org.chancery.audit.conformance.ConformanceStatement;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.WitnessStatus;
 import tools.jackson.databind.json.JsonMapper;

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.OrganisationService.Department;
-import org.chancery.engine.OrganisationService.Member;
-import org.chancery.engine.OrganisationService.OrgChart;
-import org.chancery.engine.OrganisationService.Position;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.account.OrganisationService.Department;
+import org.chancery.engine.api.account.OrganisationService.Member;
+import org.chancery.engine.api.account.OrganisationService.OrgChart;
+import org.chancery.engine.api.account.OrganisationService.Position;
 
 /**
  * Creates the forms with which administrators edit the organisation chart. A new department or position has an empty

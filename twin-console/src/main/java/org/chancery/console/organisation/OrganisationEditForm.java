@@ -19,8 +19,8 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
 
 /** A small form with one action. Validation errors are listed above the fields, and the input is preserved. */
 @Tag("form")

@@ -27,11 +27,11 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.OrganisationService.Department;
-import org.chancery.engine.OrganisationService.Member;
-import org.chancery.engine.OrganisationService.OrgChart;
-import org.chancery.engine.OrganisationService.Position;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.OrganisationService.Department;
+import org.chancery.engine.api.account.OrganisationService.Member;
+import org.chancery.engine.api.account.OrganisationService.OrgChart;
+import org.chancery.engine.api.account.OrganisationService.Position;
 
 /** Shows the departments, positions and staff of the organisation in the URL. Administrators can edit them. */
 @Route("organisation")

@@ -11,7 +11,7 @@ import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.OrganisationService;
+import org.chancery.engine.api.account.OrganisationService;
 
 /** The dependencies of the organisation and substitution views. */
 public record OrganisationViewContext(

@@ -14,9 +14,9 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.OrganisationService.Member;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.account.OrganisationService.Member;
+import org.chancery.engine.api.account.OrganisationService.SubstitutionTerms;
 
 /** A form for appointing a substitute for whole days in the office's time zone. */
 class SubstitutionForm extends OrganisationEditForm {

@@ -22,10 +22,10 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.OrganisationService.Substitution;
-import org.chancery.engine.OrganisationService.SubstitutionTerms;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.OrganisationService.Substitution;
+import org.chancery.engine.api.account.OrganisationService.SubstitutionTerms;
+import org.chancery.engine.api.node.Engine;
 
 /** Lists the substitutions that the user takes part in or manages, and lets the user add them or end them early. */
 @Route("substitutions")

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.OrganisationService.TaskPermissions;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.account.OrganisationService.TaskPermissions;
 
 /** Shows whom the user substitutes for and whether another person must do the task, and offers to hand it over. */
 class TaskHandoverPanel extends Div {

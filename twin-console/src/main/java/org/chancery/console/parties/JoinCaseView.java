@@ -16,8 +16,8 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.PartyService;
+import org.chancery.engine.api.cases.PartyService;
+import org.chancery.engine.api.node.Engine;
 
 /** Lets a signed-in citizen accept an invitation to a case. Opening the link changes nothing. */
 @Route("join")

@@ -6,7 +6,7 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.users.InvitationService;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Configuration;
 
 /** Adds the parties to the case page. */

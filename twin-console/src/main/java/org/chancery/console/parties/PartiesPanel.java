@@ -15,9 +15,9 @@ import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.PartyService;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.PartyService;
+import org.chancery.engine.api.node.Engine;
 
 /** Shows who has joined a case as which party and, to the applicant, the invitation links. */
 class PartiesPanel extends Section implements ConsoleModule.CasePanel {

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** Keeps statistics for a minute. A failure to read them is kept too, so that pages do not wait for a shard that is down. */
 public final class FigureCache<T> {

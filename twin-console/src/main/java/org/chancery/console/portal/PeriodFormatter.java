@@ -1,7 +1,7 @@
 package org.chancery.console.portal;
 
 import java.time.Duration;
-import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.api.sla.SlaPolicy;
 
 /** Words time limits and durations for the public. */
 final class PeriodFormatter {

@@ -21,7 +21,7 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.UserPreferences;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.jsoup.nodes.Element;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelService;
-import org.chancery.engine.PublicCaseService;
-import org.chancery.engine.PublicCaseService.Performance;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.transparency.PublicCaseService;
+import org.chancery.engine.api.transparency.PublicCaseService.Performance;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.UriUtils;
 

@@ -33,11 +33,11 @@ import org.chancery.console.shell.QueryTimeParser;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ReleaseService;
-import org.chancery.engine.ReleaseService.Period;
-import org.chancery.engine.ReleaseService.Proof;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.workbench.ReleaseService;
+import org.chancery.engine.api.workbench.ReleaseService.Period;
+import org.chancery.engine.api.workbench.ReleaseService.Proof;
 import org.chancery.ledger.Receipt;
 
 /**

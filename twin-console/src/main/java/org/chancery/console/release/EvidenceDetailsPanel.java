@@ -11,10 +11,10 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelCheckService.Result;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ScenarioService.Report;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ModelCheckService.Result;
+import org.chancery.engine.api.workbench.ScenarioService.Report;
 
 /**
  * Shows approvers the details behind the evidence: each warning, and the scenario coverage. This takes seconds, so it

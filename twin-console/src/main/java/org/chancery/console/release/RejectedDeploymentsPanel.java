@@ -9,8 +9,8 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ReleaseService.DeniedAttempt;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.workbench.ReleaseService.DeniedAttempt;
 
 /** Lists the rejected attempts to change an active model. */
 class RejectedDeploymentsPanel extends Section {

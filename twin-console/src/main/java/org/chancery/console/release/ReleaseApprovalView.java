@@ -18,13 +18,13 @@ import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ReleaseService;
-import org.chancery.engine.ReleaseService.Progress;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.State;
-import org.chancery.engine.ReleaseService.Step;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.workbench.DraftService;
+import org.chancery.engine.api.workbench.ReleaseService;
+import org.chancery.engine.api.workbench.ReleaseService.Progress;
+import org.chancery.engine.api.workbench.ReleaseService.Release;
+import org.chancery.engine.api.workbench.ReleaseService.State;
+import org.chancery.engine.api.workbench.ReleaseService.Step;
 
 /** Lets users propose, approve or return a draft, and shows its release history. */
 @Route("workbench/approval")

@@ -7,9 +7,9 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftTab;
-import org.chancery.engine.BacktestService;
-import org.chancery.engine.ModelDiffService.Severity;
-import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.api.workbench.BacktestService;
+import org.chancery.engine.api.workbench.ModelDiffService.Severity;
+import org.chancery.engine.api.workbench.ReleaseService.Evidence;
 
 /** Summarises the evidence for a revision, with links to the full results. */
 class ReleaseEvidenceList extends UnorderedList {

@@ -16,9 +16,9 @@ import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService.Mapping;
+import org.chancery.engine.api.model.ModelRevisionRef;
 
 /** Shows how a migration would map the steps at which cases are or can be waiting. */
 class ReleaseMappingTable extends Div {

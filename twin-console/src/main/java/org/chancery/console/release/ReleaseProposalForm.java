@@ -27,11 +27,11 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ReleaseService.Blocker;
-import org.chancery.engine.ReleaseService.Evidence;
-import org.chancery.engine.ReleaseService.MigrationPolicy;
-import org.chancery.engine.ReleaseService.Terms;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.workbench.ReleaseService.Blocker;
+import org.chancery.engine.api.workbench.ReleaseService.Evidence;
+import org.chancery.engine.api.workbench.ReleaseService.MigrationPolicy;
+import org.chancery.engine.api.workbench.ReleaseService.Terms;
 
 /** A form for the terms of a release proposal. The evidence is collected in the background. */
 class ReleaseProposalForm extends Div {

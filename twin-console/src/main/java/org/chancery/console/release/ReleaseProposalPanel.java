@@ -28,16 +28,16 @@ import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.ReleaseFormatter;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ModelDiffService;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ReleaseService;
-import org.chancery.engine.ReleaseService.Blocker;
-import org.chancery.engine.ReleaseService.MigrationPolicy;
-import org.chancery.engine.ReleaseService.Progress;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.State;
-import org.chancery.engine.WorkbenchServices;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.node.WorkbenchServices;
+import org.chancery.engine.api.workbench.ModelDiffService;
+import org.chancery.engine.api.workbench.ReleaseService;
+import org.chancery.engine.api.workbench.ReleaseService.Blocker;
+import org.chancery.engine.api.workbench.ReleaseService.MigrationPolicy;
+import org.chancery.engine.api.workbench.ReleaseService.Progress;
+import org.chancery.engine.api.workbench.ReleaseService.Release;
+import org.chancery.engine.api.workbench.ReleaseService.State;
 
 /** Shows a release proposal, its evidence and the actions available to the user. */
 class ReleaseProposalPanel extends Div {

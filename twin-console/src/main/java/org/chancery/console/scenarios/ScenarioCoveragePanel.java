@@ -21,11 +21,11 @@ import org.chancery.console.diagram.DecisionTableViewer;
 import org.chancery.console.diagram.DecisionTableViewer.Tone;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ScenarioService;
-import org.chancery.engine.ScenarioService.Coverage;
-import org.chancery.engine.ScenarioService.Report;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ScenarioService;
+import org.chancery.engine.api.workbench.ScenarioService.Coverage;
+import org.chancery.engine.api.workbench.ScenarioService.Report;
 
 /** Shows the coverage of all scenarios, or of one, on each diagram and decision table. */
 final class ScenarioCoveragePanel extends Section {

@@ -17,7 +17,7 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.ScenarioService;
+import org.chancery.engine.api.workbench.ScenarioService;
 
 /** Edits one scenario as text, and shows its result and the available phrases. */
 final class ScenarioEditorPanel extends Section {

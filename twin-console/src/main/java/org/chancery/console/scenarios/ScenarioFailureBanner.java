@@ -7,8 +7,8 @@ import com.vaadin.flow.component.html.Paragraph;
 import java.util.Map;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.ScenarioService.Failure;
-import org.chancery.engine.ScenarioService.Reason;
+import org.chancery.engine.api.workbench.ScenarioService.Failure;
+import org.chancery.engine.api.workbench.ScenarioService.Reason;
 
 /** Shows a scenario's failed line with the expected and actual results. */
 final class ScenarioFailureBanner extends MessageBanner {

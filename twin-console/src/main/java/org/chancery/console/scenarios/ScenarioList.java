@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ScenarioService;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ScenarioService;
 
 /** Lists a draft's scenarios with their results. */
 final class ScenarioList extends Nav {

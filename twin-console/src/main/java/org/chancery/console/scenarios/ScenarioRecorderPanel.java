@@ -30,15 +30,15 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ScenarioService;
-import org.chancery.engine.ScenarioService.AvailableAction;
-import org.chancery.engine.ScenarioService.Move;
-import org.chancery.engine.ScenarioService.Playback;
-import org.chancery.engine.ScenarioService.Position;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ScenarioService;
+import org.chancery.engine.api.workbench.ScenarioService.AvailableAction;
+import org.chancery.engine.api.workbench.ScenarioService.Move;
+import org.chancery.engine.api.workbench.ScenarioService.Playback;
+import org.chancery.engine.api.workbench.ScenarioService.Position;
 
 /**
  * Records a scenario by running a case manually with the draft's forms. The text is the only state: each step replays

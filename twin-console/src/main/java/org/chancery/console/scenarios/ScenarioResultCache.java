@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ScenarioService.Coverage;
-import org.chancery.engine.ScenarioService.Report;
-import org.chancery.engine.ScenarioService.Result;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ScenarioService.Coverage;
+import org.chancery.engine.api.workbench.ScenarioService.Report;
+import org.chancery.engine.api.workbench.ScenarioService.Result;
 
 /** Caches one window's scenario results while the files they depend on are unchanged. Confined to its UI thread. */
 final class ScenarioResultCache {

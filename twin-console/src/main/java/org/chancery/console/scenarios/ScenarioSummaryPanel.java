@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ScenarioService.Coverage;
-import org.chancery.engine.ScenarioService.Part;
-import org.chancery.engine.ScenarioService.Report;
-import org.chancery.engine.ScenarioService.Result;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ScenarioService.Coverage;
+import org.chancery.engine.api.workbench.ScenarioService.Part;
+import org.chancery.engine.api.workbench.ScenarioService.Report;
+import org.chancery.engine.api.workbench.ScenarioService.Result;
 
 /** Summarises a scenario report: the pass count, the failed scenarios and the model coverage. */
 public class ScenarioSummaryPanel extends Div {

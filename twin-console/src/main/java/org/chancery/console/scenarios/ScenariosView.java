@@ -25,9 +25,9 @@ import org.chancery.console.workbench.AbstractDraftView;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ScenarioService.Report;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ScenarioService.Report;
 
 /** Shows a draft's scenarios. The URL holds the open {@code file}, and {@code record} during a recording. */
 @Route("workbench/scenarios")

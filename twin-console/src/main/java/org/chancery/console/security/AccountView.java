@@ -18,11 +18,11 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.LoginService;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.node.Engine;
 
 /** Shows the current user's details, credentials, sessions and recent logins. */
 @Route("account")

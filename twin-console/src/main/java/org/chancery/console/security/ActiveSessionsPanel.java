@@ -18,7 +18,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.LoginService.Outcome;
+import org.chancery.engine.api.account.LoginService.Outcome;
 
 /** Lists the user's sessions and lets the user end all but the current one. */
 class ActiveSessionsPanel extends Section {

@@ -4,12 +4,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;
 import org.chancery.console.account.AccountSecret;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.UserAccount.ApiToken;
-import org.chancery.engine.UserAccount.TokenScope;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.ApiToken;
+import org.chancery.engine.api.account.UserAccount.TokenScope;
 
 /** Creates API tokens. Only their hashes leave this node. */
 public record ApiTokenIssuer(AccountService accounts, Clock clock) {

@@ -22,10 +22,10 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.UserAccount.ApiToken;
-import org.chancery.engine.UserAccount.TokenScope;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.ApiToken;
+import org.chancery.engine.api.account.UserAccount.TokenScope;
 
 /** Lists, creates and revokes the API tokens of one account, for its owner or an administrator. */
 public class ApiTokenPanel extends Section {

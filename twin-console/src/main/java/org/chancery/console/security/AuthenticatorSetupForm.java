@@ -13,7 +13,7 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.UserAccount;
 
 /** Shows a new key for an authenticator app, and asks for a code to prove that the app has it. */
 class AuthenticatorSetupForm extends SimpleForm {

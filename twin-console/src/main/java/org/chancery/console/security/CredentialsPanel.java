@@ -11,8 +11,8 @@ import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.SimpleForm;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
 
 /** Lets users change their password and authenticator app, and citizens close their account. Each needs the password. */
 class CredentialsPanel extends Section {

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.UUID;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.UserAccount;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** The demo users: one founder, a clerk in each department, and the supervisory roles. */

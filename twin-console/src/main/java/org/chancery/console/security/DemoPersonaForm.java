@@ -4,7 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.UI;
 import java.util.List;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.jsoup.nodes.Element;
 
 /** Signs in as a demo user with one click. It posts the public demo password to the ordinary sign-in endpoint. */

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.ledger.Sha256;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;

@@ -3,9 +3,9 @@ package org.chancery.console.security;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
 import org.chancery.console.account.AccountStore;
-import org.chancery.engine.LoginService.AuthMethod;
-import org.chancery.engine.LoginService.Outcome;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
+import org.chancery.engine.api.account.LoginService.Outcome;
+import org.chancery.engine.api.account.UserAccount;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.AuthenticationException;
 

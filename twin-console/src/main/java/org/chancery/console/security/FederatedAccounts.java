@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.security.LoginProperties.Grant;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.LoginService;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.ledger.Sha256;
 import tools.jackson.databind.json.JsonMapper;
 

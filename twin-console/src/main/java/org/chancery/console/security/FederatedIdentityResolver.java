@@ -3,7 +3,7 @@ package org.chancery.console.security;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.AccountStore;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.UserAccount;
 
 /**
  * Maps a user authenticated by the identity provider to an account. One person must not have two identities, which

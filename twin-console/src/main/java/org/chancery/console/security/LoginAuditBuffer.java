@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.LoginService;
-import org.chancery.engine.LoginService.AuthMethod;
-import org.chancery.engine.LoginService.Entry;
-import org.chancery.engine.LoginService.FederatedAccount;
-import org.chancery.engine.LoginService.Outcome;
-import org.chancery.engine.LoginService.PasskeyUse;
-import org.chancery.engine.LoginService.Report;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
+import org.chancery.engine.api.account.LoginService.Entry;
+import org.chancery.engine.api.account.LoginService.FederatedAccount;
+import org.chancery.engine.api.account.LoginService.Outcome;
+import org.chancery.engine.api.account.LoginService.PasskeyUse;
+import org.chancery.engine.api.account.LoginService.Report;
+import org.chancery.engine.api.account.UserAccount;
 
 /**
  * Buffers this node's login events and records them in batches. Logins therefore never wait for a quorum, and failed

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.Locale;
 import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.engine.LoginService.Entry;
+import org.chancery.engine.api.account.LoginService.Entry;
 
 /** Renders a login audit entry as table cells, for use in any view. */
 record LoginAuditCells(Component view, Locale locale, DateTimeFormats time) {

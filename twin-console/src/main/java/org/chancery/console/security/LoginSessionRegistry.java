@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.chancery.engine.LoginService.AuthMethod;
-import org.chancery.engine.LoginService.Outcome;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
+import org.chancery.engine.api.account.LoginService.Outcome;
 import tools.jackson.databind.json.JsonMapper;
 
 /**

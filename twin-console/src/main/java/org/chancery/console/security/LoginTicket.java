@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
-import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;

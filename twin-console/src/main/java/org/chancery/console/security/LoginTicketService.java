@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Sha256;
 

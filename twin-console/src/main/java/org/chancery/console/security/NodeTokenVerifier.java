@@ -1,7 +1,7 @@
 package org.chancery.console.security;
 
 import java.util.Map;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /**
  * Checks that an administrator who changes the cluster's membership also has this node's {@link OperatorToken}. Accounts

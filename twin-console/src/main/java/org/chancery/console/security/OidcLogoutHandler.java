@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.web.authentication.logout.LogoutSuccessHandler;

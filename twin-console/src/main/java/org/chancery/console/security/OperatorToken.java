@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 
 /** The bearer token with which monitoring tools read a node's metrics and health details. */
 public final class OperatorToken {

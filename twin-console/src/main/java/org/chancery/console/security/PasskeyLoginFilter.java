@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.LoginService.AuthMethod;
-import org.chancery.engine.LoginService.Outcome;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
+import org.chancery.engine.api.account.LoginService.Outcome;
+import org.chancery.engine.api.account.UserAccount;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.WebUtils;
 

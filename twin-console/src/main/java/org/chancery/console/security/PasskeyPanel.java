@@ -20,10 +20,10 @@ import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.LoginService;
-import org.chancery.engine.LoginService.Passkey;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.LoginService.Passkey;
+import org.chancery.engine.api.account.UserAccount;
 
 /**
  * Manages the user's passkeys. Adding one requires the password, so that an unlocked screen is not enough to gain

@@ -3,7 +3,7 @@ package org.chancery.console.security;
 import com.nulabinc.zxcvbn.Zxcvbn;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.util.function.SingletonSupplier;
 

@@ -2,7 +2,7 @@ package org.chancery.console.security;
 
 import java.util.Map;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.springframework.security.core.AuthenticationException;
 
 /**

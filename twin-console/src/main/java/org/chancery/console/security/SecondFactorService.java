@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.codec.binary.Base32;
-import org.chancery.engine.Actor;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.ledger.Sha256;
 
 /**

@@ -16,10 +16,10 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.LoginService;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.node.Engine;
 
 /** The second step of a password login: asks for a code, or sets up an app if the user has no second factor yet. */
 @Route(value = "second-factor", layout = PublicLayout.class)

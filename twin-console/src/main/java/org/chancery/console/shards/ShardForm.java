@@ -13,8 +13,8 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** A form for adding a shard. This cannot be undone, so the user confirms the exact values first. */
 class ShardForm extends Div {

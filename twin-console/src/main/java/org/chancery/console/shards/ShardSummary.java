@@ -3,7 +3,7 @@ package org.chancery.console.shards;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.shell.ShardState;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.ledger.LedgerStatus;
 
 /**

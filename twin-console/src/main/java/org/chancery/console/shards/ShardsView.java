@@ -13,7 +13,7 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ShardUrls;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Lists the shards with their jurisdictions, leaders and sizes, with a form for adding one. */
 @Route("shards")

@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.chancery.engine.DaemonThreads;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.concurrent.DaemonThreads;
 
 /**
  * Runs slow work in the background and delivers the result to the UI, unless the page has been closed. All users share

@@ -13,10 +13,10 @@ import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** The console's layout: the header, role-based navigation and the ledger's write status. */
 @Layout

@@ -5,9 +5,9 @@ import com.vaadin.flow.component.HasElement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ModelFiles;
 
 /**
  * Adds a feature's links and panels to the console. Implement it as a Spring bean below {@code org.chancery.features},

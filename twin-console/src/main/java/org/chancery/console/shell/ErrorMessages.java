@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.DisplayNameResolver;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

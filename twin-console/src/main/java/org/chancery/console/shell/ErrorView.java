@@ -11,7 +11,7 @@ import com.vaadin.flow.router.HasErrorParameter;
 import com.vaadin.flow.router.ParentLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletResponse;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package org.chancery.console.shell;
 
 import com.vaadin.flow.component.html.Div;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** Shows the result of the user's last action and moves the keyboard focus to it. */
 public class FeedbackArea extends Div {

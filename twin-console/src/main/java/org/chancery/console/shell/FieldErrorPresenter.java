@@ -3,7 +3,7 @@ package org.chancery.console.shell;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Paragraph;
 import java.util.Map;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** Shows the engine's validation errors next to their fields. */
 public record FieldErrorPresenter(ErrorMessages errors, Map<String, LabelledField> fields) {

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.chancery.engine.DocumentPolicy;
-import org.chancery.engine.DocumentService;
+import org.chancery.engine.api.document.DocumentPolicy;
+import org.chancery.engine.api.document.DocumentService;
 import org.springframework.http.HttpStatus;
 
 /**

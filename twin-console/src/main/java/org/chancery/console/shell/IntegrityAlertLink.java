@@ -4,8 +4,8 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import java.util.Comparator;
 import java.util.Optional;
-import org.chancery.engine.IntegrityService;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.integrity.IntegrityService;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Links auditors and administrators to an integrity problem in any shard's database. Hidden if there is none. */
 class IntegrityAlertLink extends Div {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.api.cases.CaseCertificationService;
 
 /** A native form control with a label and an optional hint. */
 public class LabelledField extends Div {

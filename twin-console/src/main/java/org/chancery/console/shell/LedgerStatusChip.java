@@ -3,7 +3,7 @@ package org.chancery.console.shell;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Shows briefly whether all shards accept writes. The tooltip has the details. */
 class LedgerStatusChip extends Span {

@@ -9,7 +9,7 @@ import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.module.EngineModules;
 
 /** The message bundles of the console, the engine and the services, in Chinese and English. */
 public final class MessageBundles implements I18NProvider {

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ServiceOutline;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.api.model.ServiceOutline;
+import org.chancery.engine.api.node.Engine;
 
 /** Caches the texts of deployed models by language. Deployed versions are immutable, so each is read once. */
 public final class ModelTextCache {

@@ -1,7 +1,7 @@
 package org.chancery.console.shell;
 
 import java.util.Set;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 
 /**
  * An entry of the console's menu.

@@ -1,14 +1,14 @@
 package org.chancery.console.shell;
 
-import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.APPLICANT;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Actor.Role.CLERK;
-import static org.chancery.engine.Actor.Role.DATA_OFFICER;
-import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
-import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.APPLICANT;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.CLERK;
+import static org.chancery.engine.api.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.api.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.SUPERVISOR;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.console.shell.NavigationItem.Group;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor.Role;
 
 /** The grouped menu of pages for the user's roles. It is not access control: each view checks its own roles. */
 class NavigationMenu extends Nav implements AfterNavigationObserver {

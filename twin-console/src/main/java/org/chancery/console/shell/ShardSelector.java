@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.router.RouterLink;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Links to the same view for each shard. Hidden if there is only one shard. */
 public class ShardSelector extends Nav {

@@ -2,9 +2,9 @@ package org.chancery.console.shell;
 
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineAvailability;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.EngineAvailability;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /**
  * A shard's state on this node.

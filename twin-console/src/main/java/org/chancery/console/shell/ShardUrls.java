@@ -3,7 +3,7 @@ package org.chancery.console.shell;
 import com.vaadin.flow.router.Location;
 import com.vaadin.flow.router.QueryParameters;
 import java.util.Map;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Reads and builds URLs that select a shard with {@code ?shard=NAME}. The default is the main shard. */
 public record ShardUrls(String shard) {

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.HtmlContainer;
 import com.vaadin.flow.component.Tag;
 import com.vaadin.flow.component.html.NativeButton;
 import java.util.LinkedHashMap;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** A form that Enter submits. Input errors appear at their fields, and other engine errors above the form. */
 @Tag("form")

@@ -2,7 +2,7 @@ package org.chancery.console.shell;
 
 import com.vaadin.flow.component.html.Div;
 import java.util.stream.Collectors;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 
 /** Warns that a list omits the shards that this node currently cannot read. Hidden if there are none. */
 public class UnavailableShardsBanner extends Div {

@@ -3,8 +3,8 @@ package org.chancery.console.shell;
 import com.vaadin.flow.component.html.Span;
 import java.util.function.ToIntFunction;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
 
 /** Shows the number of unread notifications or mentions. Hidden at zero. */
 public class UnreadCountBadge extends Span {

@@ -9,11 +9,11 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.SlaPolicy.PauseReason;
-import org.chancery.engine.SlaService.AllowedActions;
-import org.chancery.engine.SlaService.SlaStatus;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.sla.SlaPolicy;
+import org.chancery.engine.api.sla.SlaPolicy.PauseReason;
+import org.chancery.engine.api.sla.SlaService.AllowedActions;
+import org.chancery.engine.api.sla.SlaService.SlaStatus;
 
 /** Offers to pause, resume and extend the legal clock, as far as the engine permits the user. */
 class SlaActionBar extends Div {

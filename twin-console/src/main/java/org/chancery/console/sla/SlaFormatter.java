@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.SlaService.Pause;
-import org.chancery.engine.SlaService.SlaStatus;
-import org.chancery.engine.SlaService.State;
-import org.chancery.engine.SlaService.WaitState;
+import org.chancery.engine.api.sla.SlaPolicy;
+import org.chancery.engine.api.sla.SlaService;
+import org.chancery.engine.api.sla.SlaService.Pause;
+import org.chancery.engine.api.sla.SlaService.SlaStatus;
+import org.chancery.engine.api.sla.SlaService.State;
+import org.chancery.engine.api.sla.SlaService.WaitState;
 
 /** Formats the legal clock, with the same wording for applicants, clerks and supervisors. */
 public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale locale) {

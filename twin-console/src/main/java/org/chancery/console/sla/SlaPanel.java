@@ -15,12 +15,12 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.SlaService.Limit;
-import org.chancery.engine.SlaService.Pause;
-import org.chancery.engine.SlaService.SlaStatus;
-import org.chancery.engine.SlaService.State;
-import org.chancery.engine.SlaService.WaitState;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.sla.SlaService.Limit;
+import org.chancery.engine.api.sla.SlaService.Pause;
+import org.chancery.engine.api.sla.SlaService.SlaStatus;
+import org.chancery.engine.api.sla.SlaService.State;
+import org.chancery.engine.api.sla.SlaService.WaitState;
 
 /** Shows a case's legal clock and why the case is waiting, with clock actions for authorised users. */
 public class SlaPanel extends Section {

@@ -9,8 +9,8 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.UserTaskService;
+import org.chancery.engine.api.sla.SlaService;
+import org.chancery.engine.api.task.UserTaskService;
 
 /** Creates legal clock panels and holds their dependencies. */
 public record SlaPanelFactory(

@@ -1,8 +1,8 @@
 package org.chancery.console.sla;
 
 import com.vaadin.flow.component.html.Span;
-import org.chancery.engine.SlaService.SlaStatus;
-import org.chancery.engine.SlaService.State;
+import org.chancery.engine.api.sla.SlaService.SlaStatus;
+import org.chancery.engine.api.sla.SlaService.State;
 
 /** Shows a case's deadline status as a label and an icon, so that it does not depend on colour. */
 public class SlaStatusTag extends Span {

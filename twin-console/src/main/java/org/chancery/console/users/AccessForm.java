@@ -7,8 +7,8 @@ import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.users.UserSummary.AccessFields;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.UserAccount.Access;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.UserAccount.Access;
 
 /** A form with the fields for an account's department, roles and groups. */
 class AccessForm extends SimpleForm {

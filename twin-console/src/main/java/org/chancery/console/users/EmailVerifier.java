@@ -11,10 +11,10 @@ import java.util.concurrent.Semaphore;
 import org.chancery.console.notifications.MailChannel;
 import org.chancery.console.security.SlidingWindowCounter;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.NotificationChannel;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.notification.NotificationChannel;
 
 /**
  * Checks that an anonymous visitor controls an e-mail address, by sending a code. Nothing is written to the ledger, and

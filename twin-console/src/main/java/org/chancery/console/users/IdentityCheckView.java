@@ -11,7 +11,7 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 
 /** Lets a clerk record that they have seen a citizen's identity document. */
 @Route("identity-check")

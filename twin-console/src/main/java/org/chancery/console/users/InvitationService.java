@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.chancery.console.account.AccountSecret;
 import org.chancery.console.notifications.MailChannel;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.NotificationChannel;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.UserAccount.Access;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.Access;
+import org.chancery.engine.api.notification.NotificationChannel;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
 /**

@@ -17,8 +17,8 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.SimpleForm;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.node.Engine;
 
 /** Lets an invited user choose a password. The link's secret is in the URL fragment. */
 @Route(value = "invitation", layout = PublicLayout.class)

@@ -23,9 +23,9 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.users.EmailVerifier.EmailChallenge;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.node.Engine;
 
 /**
  * Lets a citizen register or recover their password, one question at a time. Both start by confirming the e-mail address,

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.chancery.console.notifications.MailChannel;
 import org.chancery.console.notifications.SmtpProperties;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.UserAccount.Access;
-import org.chancery.engine.UserAccount.ApiToken;
-import org.chancery.engine.UserAccount.AssuranceLevel;
-import org.chancery.engine.UserAccount.ChangeType;
-import org.chancery.engine.UserAccount.Credentials;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.Access;
+import org.chancery.engine.api.account.UserAccount.ApiToken;
+import org.chancery.engine.api.account.UserAccount.AssuranceLevel;
+import org.chancery.engine.api.account.UserAccount.ChangeType;
+import org.chancery.engine.api.account.UserAccount.Credentials;
 
 /** What administrators see of an account. It contains no secrets. */
 record UserSummary(

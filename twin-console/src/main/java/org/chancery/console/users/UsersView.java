@@ -36,11 +36,11 @@ import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.users.InvitationService.InvitationResult;
 import org.chancery.console.users.UserSummary.AccessFields;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.UserAccount.Access;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.Access;
 
 /** Lists and adds users, or with {@code ?id=PSEUDONYM} manages one account. */
 @Route("users")

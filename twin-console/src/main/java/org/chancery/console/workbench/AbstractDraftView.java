@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /**
  * Base class for the views of a draft, shown below its header and tabs. The URL holds the {@code draft}. The view

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelRevisionRef;
 
 /** Creates a draft from an active version. */
 class ChangeServiceForm extends NewDraftForm {

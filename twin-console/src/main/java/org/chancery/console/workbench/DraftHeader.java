@@ -8,8 +8,8 @@ import com.vaadin.flow.component.html.Nav;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.DraftService.Draft;
+import org.chancery.engine.api.workbench.DraftService;
+import org.chancery.engine.api.workbench.DraftService.Draft;
 
 /** Shows a draft's title, its editor and the tabs for its views. */
 class DraftHeader extends Div {

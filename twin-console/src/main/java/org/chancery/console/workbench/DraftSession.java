@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.DraftService.Draft;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.DraftService;
+import org.chancery.engine.api.workbench.DraftService.Draft;
 
 /** A draft as opened in one window: the revision that it displays and saves on top of. Confined to its UI thread. */
 public final class DraftSession {

@@ -20,9 +20,9 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.DraftService.Revision;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.workbench.DraftService;
+import org.chancery.engine.api.workbench.DraftService.Revision;
 
 /** Lists a draft's revisions to compare, restore or name, and offers to export, import into or discard the draft. */
 @Route("workbench/timeline")

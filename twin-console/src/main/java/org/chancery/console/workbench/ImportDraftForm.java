@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.workbench.DraftService;
 
 /** Creates a draft from imported files. For an active service, they are applied on top of its existing files. */
 class ImportDraftForm extends NewDraftForm {

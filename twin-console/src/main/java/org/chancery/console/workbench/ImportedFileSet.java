@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.PackManifest;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.PackManifest;
+import org.chancery.engine.api.workbench.DraftService;
 
 /**
  * An immutable set of files to be imported into a draft.

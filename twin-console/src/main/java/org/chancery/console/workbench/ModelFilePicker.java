@@ -9,9 +9,9 @@ import com.vaadin.flow.component.upload.Upload;
 import com.vaadin.flow.component.upload.UploadI18N;
 import java.util.stream.Stream;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.api.workbench.DraftService;
 
 /** Accepts uploaded files or archives, and lists them with any conversions applied. */
 class ModelFilePicker extends Div {

@@ -5,7 +5,7 @@ import com.vaadin.flow.server.streams.UploadHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.BiConsumer;
-import org.chancery.engine.DraftService;
+import org.chancery.engine.api.workbench.DraftService;
 
 /** Reads uploads into memory, enforcing the size limits on the server. */
 final class ModelUploadHandler implements UploadHandler {

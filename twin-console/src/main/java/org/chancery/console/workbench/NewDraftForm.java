@@ -8,7 +8,7 @@ import com.vaadin.flow.component.html.Section;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.DraftService;
+import org.chancery.engine.api.workbench.DraftService;
 
 /** Base class of the forms that create a draft. Each has a description, input fields and a submit button. */
 abstract class NewDraftForm extends Section {

@@ -1,6 +1,6 @@
 package org.chancery.console.workbench;
 
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Creates the initial files of a new service. */
 @FunctionalInterface

@@ -7,7 +7,7 @@ import java.time.LocalDateTime;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** Writes a service's files, byte for byte, as a reproducible ZIP archive. */
 public final class PackArchiveWriter {

@@ -11,10 +11,10 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.MessageBanner;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ReleaseService.BundledService;
-import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.workbench.ReleaseService.BundledService;
+import org.chancery.engine.api.workbench.ReleaseService.Release;
 
 /** Lists releases awaiting approval or their date, and bundled service updates awaiting an analyst. Hidden if empty. */
 public class PendingReleasesPanel extends Section {

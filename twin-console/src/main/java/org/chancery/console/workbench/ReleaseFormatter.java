@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.shell.ReceiptLink;
-import org.chancery.engine.ReleaseService.Blocker;
-import org.chancery.engine.ReleaseService.Release;
-import org.chancery.engine.ReleaseService.State;
-import org.chancery.engine.ReleaseService.Step;
-import org.chancery.engine.ReleaseService.Terms;
+import org.chancery.engine.api.workbench.ReleaseService.Blocker;
+import org.chancery.engine.api.workbench.ReleaseService.Release;
+import org.chancery.engine.api.workbench.ReleaseService.State;
+import org.chancery.engine.api.workbench.ReleaseService.Step;
+import org.chancery.engine.api.workbench.ReleaseService.Terms;
 
 /** Formats releases in the user's language. */
 public record ReleaseFormatter(WorkbenchContext context, Locale locale) {

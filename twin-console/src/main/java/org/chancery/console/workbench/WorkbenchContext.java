@@ -10,13 +10,13 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ModelService;
-import org.chancery.engine.WorkbenchServices;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.WorkbenchServices;
+import org.chancery.engine.api.workbench.DraftService;
 
 /** Services and lookups shared by the workbench views. */
 public record WorkbenchContext(

@@ -19,11 +19,11 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.DraftService.Draft;
-import org.chancery.engine.ModelRevisionRef;
-import org.chancery.engine.ModelService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.workbench.DraftService;
+import org.chancery.engine.api.workbench.DraftService.Draft;
 
 /** The analyst's start page: the list of drafts and the three forms that create one. */
 @Route("workbench")

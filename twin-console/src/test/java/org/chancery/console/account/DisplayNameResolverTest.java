@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.UserAccount;
 import org.junit.jupiter.api.Test;
 
 class DisplayNameResolverTest {

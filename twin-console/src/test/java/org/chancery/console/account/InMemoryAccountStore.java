@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.chancery.engine.Actor;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.UserAccount;
 
 /** An {@link AccountStore} for tests that start no engine. */
 public final class InMemoryAccountStore implements AccountStore {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
 import org.chancery.console.FakeShardRegistry;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;

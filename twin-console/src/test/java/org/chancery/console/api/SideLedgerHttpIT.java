@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.LedgerException;

@@ -12,10 +12,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.chancery.engine.Actor;
-import org.chancery.engine.AuditReport;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.integrity.AuditReport;
+import org.chancery.engine.api.node.Engine;
 import org.junit.jupiter.api.Test;
 
 class AuditRunnerTest {

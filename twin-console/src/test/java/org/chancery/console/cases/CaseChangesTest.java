@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.CaseService.Field;
-import org.chancery.engine.ServiceOutline;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.CaseService.Field;
+import org.chancery.engine.api.model.ServiceOutline;
 import org.junit.jupiter.api.Test;
 
 class CaseChangesTest {

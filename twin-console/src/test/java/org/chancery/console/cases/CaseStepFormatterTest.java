@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelService;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
 import org.junit.jupiter.api.Test;
 
 class CaseStepFormatterTest {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Locale;
 import java.util.Map;
 import org.chancery.console.editor.ElementNameTranslations.Names;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 import org.junit.jupiter.api.Test;
 
 class ElementNameTranslationsTest {

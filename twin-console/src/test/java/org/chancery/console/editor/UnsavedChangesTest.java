@@ -3,7 +3,7 @@ package org.chancery.console.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -6,11 +6,11 @@ import com.vaadin.flow.router.QueryParameters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.InboxService.Condition;
-import org.chancery.engine.InboxService.Filter;
-import org.chancery.engine.InboxService.Scope;
-import org.chancery.engine.InboxService.Sort;
-import org.chancery.engine.InboxService.Urgency;
+import org.chancery.engine.api.task.InboxService.Condition;
+import org.chancery.engine.api.task.InboxService.Filter;
+import org.chancery.engine.api.task.InboxService.Scope;
+import org.chancery.engine.api.task.InboxService.Sort;
+import org.chancery.engine.api.task.InboxService.Urgency;
 import org.junit.jupiter.api.Test;
 
 class InboxLocationTest {

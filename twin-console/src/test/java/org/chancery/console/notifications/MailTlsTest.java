@@ -21,7 +21,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.chancery.console.notifications.SmtpProperties.Security;
-import org.chancery.engine.NotificationChannel.Outcome;
+import org.chancery.engine.api.notification.NotificationChannel.Outcome;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.EngineConfig;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.Test;

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.chancery.console.account.InMemoryAccountStore;
 import org.chancery.console.security.LoginProperties.Grant;
 import org.chancery.console.security.LoginProperties.Provider;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.UserAccount;
 import org.junit.jupiter.api.Test;
 
 /** Tests the mapping of identity provider claims to accounts. */

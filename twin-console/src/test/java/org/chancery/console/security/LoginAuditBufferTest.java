@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.LoginService;
-import org.chancery.engine.LoginService.AuthMethod;
-import org.chancery.engine.LoginService.Entry;
-import org.chancery.engine.LoginService.Outcome;
-import org.chancery.engine.LoginService.Report;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
+import org.chancery.engine.api.account.LoginService.Entry;
+import org.chancery.engine.api.account.LoginService.Outcome;
+import org.chancery.engine.api.account.LoginService.Report;
 import org.junit.jupiter.api.Test;
 
 /** Tests the login audit under floods of anonymous requests and loss of quorum. */

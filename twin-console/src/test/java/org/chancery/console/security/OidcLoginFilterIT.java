@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 import org.chancery.console.NodeJsProcess;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.InMemoryAccountStore;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor.Role;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;

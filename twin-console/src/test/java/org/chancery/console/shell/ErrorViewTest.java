@@ -3,7 +3,7 @@ package org.chancery.console.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.junit.jupiter.api.Test;
 
 class ErrorViewTest {

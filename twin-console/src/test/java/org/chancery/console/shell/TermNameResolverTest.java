@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.chancery.audit.FindingMessages;
 import org.chancery.audit.StructuredMessage;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelService;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
 import org.junit.jupiter.api.Test;
 
 /** Tests how witness findings are displayed: ids are replaced by names, but persons are never named. */

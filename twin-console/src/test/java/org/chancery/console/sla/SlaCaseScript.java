@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.SlaPolicy.Days;
+import org.chancery.engine.api.sla.SlaPolicy;
+import org.chancery.engine.api.sla.SlaPolicy.Days;
 import org.chancery.rules.LegalClock;
 
 /**

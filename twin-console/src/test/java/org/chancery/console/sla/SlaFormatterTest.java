@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.SlaService.AllowedActions;
-import org.chancery.engine.SlaService.SlaStatus;
-import org.chancery.engine.SlaService.State;
-import org.chancery.engine.SlaService.WaitState;
-import org.chancery.engine.SlaService.WaitState.Reason;
+import org.chancery.engine.api.sla.SlaService.AllowedActions;
+import org.chancery.engine.api.sla.SlaService.SlaStatus;
+import org.chancery.engine.api.sla.SlaService.State;
+import org.chancery.engine.api.sla.SlaService.WaitState;
+import org.chancery.engine.api.sla.SlaService.WaitState.Reason;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.Test;
 

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.IntFunction;
-import org.chancery.engine.BusinessCalendar;
-import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.ServiceTaskHandler;
-import org.chancery.engine.SlaPolicy;
-import org.chancery.engine.SlaPolicy.Days;
-import org.chancery.engine.SlaService.Pause;
+import org.chancery.engine.api.bundle.ServiceBundle;
+import org.chancery.engine.api.bundle.ServiceTaskHandler;
+import org.chancery.engine.api.sla.BusinessCalendar;
+import org.chancery.engine.api.sla.SlaPolicy;
+import org.chancery.engine.api.sla.SlaPolicy.Days;
+import org.chancery.engine.api.sla.SlaService.Pause;
 import org.chancery.processes.LegalBusinessCalendar;
 import org.chancery.rules.TestCalendar;
 

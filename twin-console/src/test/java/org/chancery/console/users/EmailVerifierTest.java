@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.users.EmailVerifier.EmailChallenge;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.chancery.console.NodeJsProcess;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.proof.SparseMerkleMap;
 import org.chancery.testkit.Requires;

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.chancery.console.workbench.ImportedFile.Note;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.DraftService;
 import org.chancery.processes.StarterServiceTemplate;
 import org.junit.jupiter.api.Test;
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import org.chancery.engine.DraftService;
+import org.chancery.engine.api.workbench.DraftService;
 import org.junit.jupiter.api.Test;
 
 class ModelUploadHandlerTest {

@@ -5,20 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.InboxService;
-import org.chancery.engine.OrganisationService;
-import org.chancery.engine.ProcessAdminService;
-import org.chancery.engine.SlaPolicy.PauseReason;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.SlaService.Limit;
-import org.chancery.engine.SlaService.State;
-import org.chancery.engine.SlaService.WaitState;
-import org.chancery.engine.SlaService.WaitState.Reason;
-import org.chancery.engine.SlaService.Watchlist;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.admin.ProcessAdminService;
+import org.chancery.engine.api.sla.SlaPolicy.PauseReason;
+import org.chancery.engine.api.sla.SlaService;
+import org.chancery.engine.api.sla.SlaService.Limit;
+import org.chancery.engine.api.sla.SlaService.State;
+import org.chancery.engine.api.sla.SlaService.WaitState;
+import org.chancery.engine.api.sla.SlaService.WaitState.Reason;
+import org.chancery.engine.api.sla.SlaService.Watchlist;
+import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
@@ -162,7 +163,7 @@ class BusinessRegistrationEscalationIT extends BusinessRegistrationSlaFixture {
     private void assertCorruptClockDoesNotBlockEscalation() throws InterruptedException {
         String broken = submit("04-16 09:00");
         String late = submit("04-16 09:00");
-        TransactionRunner transactions = new TransactionRunner(
+        TransactionRunner transactions = new CommandTransactionRunner(
                 (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration());
         String damage = "update CH_clock set LIMITS_ = 'none', NEXT_AT_ = 1 where CASE_NUMBER_ = ?";
         RETRY.run(() -> transactions.run(connection -> Jdbc.update(connection, damage, broken)));

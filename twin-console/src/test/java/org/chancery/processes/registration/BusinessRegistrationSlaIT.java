@@ -9,12 +9,12 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.SlaPolicy.PauseReason;
-import org.chancery.engine.SlaService;
-import org.chancery.engine.SlaService.State;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.sla.SlaPolicy.PauseReason;
+import org.chancery.engine.api.sla.SlaService;
+import org.chancery.engine.api.sla.SlaService.State;
 import org.junit.jupiter.api.Test;
 
 /** Tests pausing, resuming and extending the legal clock of business registration: permissions and effects. */

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import org.chancery.engine.Actor;
-import org.chancery.engine.BacktestService;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.DecisionReevaluation;
-import org.chancery.engine.DraftService;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.DecisionReevaluation;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.workbench.BacktestService;
+import org.chancery.engine.api.workbench.DraftService;
 
 /** Assertions on the business registration cases that other tests have left on a node. */
 final class RegistrationHistoryAssertions {

@@ -1,15 +1,15 @@
 package org.chancery.features.access;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.SELF;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /**
  * Lets people consent to reads of their entries in registers (Personal Information Protection Law, Art 14, 15 and 29). A

@@ -7,7 +7,7 @@ import java.util.List;
  * What a person learns about one use of their data. It names no other person.
  *
  * @param department the code of the reader's department; {@code public} for a party, or a visitor with a certificate's code
- * @param channel a {@link org.chancery.engine.disclosure.DataRequest.Channel} in lower case
+ * @param channel a {@link org.chancery.engine.spi.disclosure.DataRequest.Channel} in lower case
  * @param register empty for the data of a case
  * @param fields their keys; one that starts with {@code #} is built in
  * @param purpose a declared purpose, the key of a service, or {@code #custody}

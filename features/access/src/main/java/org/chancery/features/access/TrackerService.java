@@ -1,13 +1,13 @@
 package org.chancery.features.access;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.SELF;
 
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.Permission;
 
 /**
  * Shows people who has read their data. In each shard a person has one access log for their account, and one for their

@@ -1,18 +1,18 @@
 package org.chancery.features.access;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.SELF;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
-import org.chancery.engine.SubjectErasure;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.erasure.SubjectErasure;
 import org.chancery.ledger.Receipt;
 
 /**

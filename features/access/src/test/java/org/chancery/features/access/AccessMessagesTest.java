@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.engine.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
 import org.chancery.features.access.engine.AccessModule;
 import org.junit.jupiter.api.Test;
 

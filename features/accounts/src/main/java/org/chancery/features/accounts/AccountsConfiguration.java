@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectoryMode;
 import org.chancery.audit.FinalityProver;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.accounts.bank.Bank;
 import org.chancery.features.accounts.bank.DirectoryBank;
 import org.chancery.features.accounts.bank.OrderVerifier;

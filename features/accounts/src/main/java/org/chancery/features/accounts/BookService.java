@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /**
  * Reads books, and imports transfers from other systems. Cases post through task templates.

@@ -5,7 +5,7 @@ import java.io.Writer;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.accounts.BookService.Transfer;
 
 /** Writes a book as an <a href="https://hledger.org/hledger.html#journal">hledger journal</a>. */

@@ -1,6 +1,6 @@
 package org.chancery.features.accounts;
 
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 import org.chancery.features.accounts.bank.SimulatedBank;
 
 /** Gives access to the simulated bank. Only sandboxes and demo nodes have this service. */

@@ -2,7 +2,7 @@ package org.chancery.features.accounts;
 
 import java.sql.Connection;
 import java.util.List;
-import org.chancery.engine.EngineModule;
+import org.chancery.engine.api.module.EngineModule;
 import org.chancery.features.accounts.BookService.Transfer;
 
 /** A module that observes transfers. */

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.ChanceryProperties;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.accounts.bank.DirectoryBank;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

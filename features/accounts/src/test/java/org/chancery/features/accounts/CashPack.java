@@ -3,7 +3,7 @@ package org.chancery.features.accounts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** A pack with the book {@code cash}, and one small process for each use of it. */
 public final class CashPack {

@@ -16,16 +16,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PermitFixture;
-import org.chancery.engine.ProcessAdminService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.accounts.BookFixture.Filed;
 import org.chancery.features.accounts.PaymentService.Mismatch;
 import org.chancery.features.accounts.PaymentService.Payment;
@@ -120,7 +120,7 @@ class PaymentTest {
         Filed filed = order("6200000000000777");
         node.receive("2", "unknown");
 
-        String rows = new TransactionRunner((ProcessEngineConfigurationImpl)
+        String rows = new CommandTransactionRunner((ProcessEngineConfigurationImpl)
                         node.engine.processEngine().getProcessEngineConfiguration())
                 .run(
                         connection -> Jdbc.strings(

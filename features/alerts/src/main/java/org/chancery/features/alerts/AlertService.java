@@ -1,21 +1,21 @@
 package org.chancery.features.alerts;
 
-import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Actor.Role.CLERK;
-import static org.chancery.engine.Actor.Role.SUPERVISOR;
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.SELF;
-import static org.chancery.engine.Permission.Check.TWIN;
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.CLERK;
+import static org.chancery.engine.api.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.SELF;
+import static org.chancery.engine.api.Permission.Check.TWIN;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /**
  * Manages alerts and the responses to them (ADR 0052). Each step is in a ledger record that identifies its actor. Only

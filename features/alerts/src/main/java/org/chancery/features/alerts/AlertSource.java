@@ -2,9 +2,9 @@ package org.chancery.features.alerts;
 
 import java.sql.Connection;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineModule;
-import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.alerts.AlertService.Breach;
 

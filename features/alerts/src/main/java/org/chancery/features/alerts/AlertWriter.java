@@ -3,7 +3,7 @@ package org.chancery.features.alerts;
 import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 import org.chancery.features.alerts.AlertService.Breach;
 
 /** Writes departments' alerts for an {@link AlertSource} that runs on the leader. Its records have no actor. */

@@ -1,7 +1,7 @@
 package org.chancery.features.alerts;
 
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
 
 /**
  * The people who handle an alert: the clerks of a department, or the city's operators.

@@ -1,18 +1,18 @@
 package org.chancery.features.alerts;
 
-import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Permission.Check.TWIN;
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.api.Permission.Check.TWIN;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /**
  * Manages the rota of the city's operators, and decides who must be notified of which alert. Thread-safe.

@@ -1,16 +1,16 @@
 package org.chancery.features.attestations;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.PUBLIC;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Permission;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.json.JsonCodec;
 
 /**
  * Issues the documents of registers as credentials, with the pre-authorised code flow of OpenID for Verifiable Credential

@@ -1,13 +1,13 @@
 package org.chancery.features.attestations;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.PUBLIC;
 
 import java.util.List;
 import java.util.SortedSet;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /** Passes peers' endorsements to the {@code ${awaitEndorsement}} steps that wait for them. Thread-safe. */
 public interface EndorsementService {

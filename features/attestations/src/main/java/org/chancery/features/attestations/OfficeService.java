@@ -1,13 +1,13 @@
 package org.chancery.features.attestations;
 
-import static org.chancery.engine.Permission.Check.NODE;
+import static org.chancery.engine.api.Permission.Check.NODE;
 
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 import org.chancery.features.attestations.pki.Seal;
 import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.pki.TimeStampAuthority;

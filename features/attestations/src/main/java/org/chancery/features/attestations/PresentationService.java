@@ -1,7 +1,7 @@
 package org.chancery.features.attestations;
 
-import static org.chancery.engine.Permission.Check.PUBLIC;
-import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.api.Permission.Check.PUBLIC;
+import static org.chancery.engine.api.Permission.Check.SELF;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.CredentialVerifier;
 import org.chancery.features.attestations.token.Refusal;

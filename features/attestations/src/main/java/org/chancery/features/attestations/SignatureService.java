@@ -1,6 +1,6 @@
 package org.chancery.features.attestations;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
-import org.chancery.engine.RouteByCase;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.RouteByCase;
 import org.chancery.features.attestations.pki.PasskeySignature;
 
 /**

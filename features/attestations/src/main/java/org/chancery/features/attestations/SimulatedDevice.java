@@ -8,7 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.time.Instant;
 import java.util.Map;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.features.attestations.pki.BuiltInSeals;
 import org.chancery.features.attestations.pki.PasskeySignature;
 import org.chancery.features.attestations.pki.Seal;

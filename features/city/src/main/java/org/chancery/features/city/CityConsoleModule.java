@@ -1,9 +1,9 @@
 package org.chancery.features.city;
 
-import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.CITY_OPERATOR;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.H2;
@@ -18,8 +18,8 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.shell.NavigationItem.Group;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.console.dashboard.CaseEvidenceController;
 import org.chancery.features.city.console.dashboard.CaseEvidencePanel;

@@ -4,16 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.chancery.engine.Actor;
-import org.chancery.engine.cases.PublicReasonValidator;
-import org.chancery.engine.module.AccessLogTable;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.scenario.ScenarioExtension;
-import org.chancery.engine.scenario.ScenarioInterpreter;
-import org.chancery.engine.scenario.ScenarioScript;
-import org.chancery.engine.scenario.ScenarioValueCodec;
-import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.module.AccessLogTable;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension;
+import org.chancery.engine.spi.scenario.ScenarioLine;
+import org.chancery.engine.spi.scenario.ScenarioValueCodec;
+import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.features.alerts.AlertSource;
 import org.chancery.features.alerts.Audience;
 import org.chancery.features.city.api.CityCaseService;
@@ -45,14 +44,7 @@ public final class CityModule implements ServiceExtension, ScenarioExtension, Al
 
     @Override
     public void register(ModuleContext c) {
-        CityCaseService cases = new DefaultCityCaseService(
-                c.config(),
-                c.shard(),
-                c.engine(),
-                c.transactions(),
-                c.keys(),
-                c.models(),
-                PublicReasonValidator::validateFormat);
+        CityCaseService cases = new DefaultCityCaseService(c);
         c.services().register(CityCaseService.class, cases, CrossShardCityCaseService.class);
         c.services().register(DeviceService.class, new DefaultDeviceService(c.transactions(), c.keys(), c.clock()));
         c.services().register(HouseholdService.class, new DefaultHouseholdService(c));
@@ -84,12 +76,12 @@ public final class CityModule implements ServiceExtension, ScenarioExtension, Al
     }
 
     /** Starts a case without an applicant. */
-    private static void openTwinCase(ScenarioScript.Line line, ScenarioInterpreter run) {
-        CityCaseService cases = run.driver().environment().service(CityCaseService.class);
-        String service = line.argument(0).isEmpty() ? run.service() : line.argument(0);
+    private static void openTwinCase(ScenarioLine line, ScenarioContext scenario) {
+        CityCaseService cases = scenario.service(CityCaseService.class);
+        String service = line.argument(0).isEmpty() ? scenario.serviceKey() : line.argument(0);
         String key = UUID.randomUUID().toString();
         cases.open(Actor.TWIN, service, ScenarioValueCodec.toVariables(line.values()), key);
-        run.driver().addCase(cases.findCaseNumber(Actor.TWIN, key).orElseThrow());
+        scenario.addCase(cases.findCaseNumber(Actor.TWIN, key).orElseThrow());
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Properties;
 import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectory;
 import org.chancery.DataDirectoryMode;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.Binder;

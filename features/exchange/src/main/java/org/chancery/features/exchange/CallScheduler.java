@@ -2,7 +2,7 @@ package org.chancery.features.exchange;
 
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.chancery.engine.DaemonThreads;
+import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,6 @@
 package org.chancery.features.exchange;
 
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 
 /** Makes the calls for which steps are waiting. See {@code docs/reference/connectors.md}. */
 public interface ConnectorService {

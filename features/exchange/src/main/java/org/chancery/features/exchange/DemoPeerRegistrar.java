@@ -15,11 +15,11 @@ import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.chancery.console.security.DemoAccounts;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.DaemonThreads;
-import org.chancery.engine.Engine;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.concurrent.DaemonThreads;
+import org.chancery.engine.api.node.Engine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

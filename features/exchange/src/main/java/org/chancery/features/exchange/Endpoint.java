@@ -1,7 +1,7 @@
 package org.chancery.features.exchange;
 
 import java.util.List;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.Sha256;
 
 /**

@@ -1,13 +1,13 @@
 package org.chancery.features.exchange;
 
-import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
-import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
 
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /** Keeps the register of endpoints. One administrator proposes an entry and another approves it. Thread-safe. */
 public interface EndpointService {

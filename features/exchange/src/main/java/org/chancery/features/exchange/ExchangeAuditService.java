@@ -1,12 +1,12 @@
 package org.chancery.features.exchange;
 
-import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Permission;
 
 /** Compares this deployment's exchanges with a peer's, and provides their evidence. Thread-safe. */
 public interface ExchangeAuditService {

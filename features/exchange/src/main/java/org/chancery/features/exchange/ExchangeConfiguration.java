@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import org.chancery.ChanceryProperties;
 import org.chancery.DataDirectoryMode;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
 import org.springframework.context.annotation.Bean;

@@ -42,8 +42,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import org.chancery.engine.WebhookSigner;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.crypto.WebhookSigner;
+import org.chancery.engine.api.json.JsonCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,11 +1,11 @@
 package org.chancery.features.exchange;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Permission;
 
 /** Serves the operations that packs offer to registered systems. See {@code docs/reference/offers.md}. Thread-safe. */
 public interface OfferService {

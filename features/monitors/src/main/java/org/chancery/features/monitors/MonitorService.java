@@ -2,11 +2,11 @@ package org.chancery.features.monitors;
 
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Command;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.features.alerts.AlertService.Alert;
 
 /**

@@ -3,8 +3,8 @@ package org.chancery.features.ratings;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.routing.CrossShardService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.shard.CrossShardService;
 
 /** Adds up the totals of all shards. A rating and its follow-up are in the rated case's shard. */
 public interface CrossShardRatingService extends RatingService, CrossShardService {

@@ -8,22 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.AlreadyDone;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.ErasureRepository;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.AlreadyDone;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.InvalidInput.Problem;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.shard.LocalShard;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Records ratings and starts their follow-up cases. */
@@ -32,7 +30,7 @@ record DefaultRatingService(
         RatingFollowUpHandler followUps,
         RatedCaseLookup ratedCases,
         SubjectKeyStore keys,
-        ShardContext shard,
+        LocalShard shard,
         InstantSource clock)
         implements RatingService {
 
@@ -89,8 +87,7 @@ record DefaultRatingService(
 
     /** As with submissions, no follow-up may start while the person's confirmed erasure is in progress. */
     private void requireNotErased(Connection connection, String person) {
-        if (new ErasureRepository(connection)
-                .lockOpen(person).stream().anyMatch(one -> one.state() == ErasureService.State.CONFIRMED)) {
+        if (EngineTransaction.of(connection).isBeingErased(person)) {
             throw new NotPermitted("person.erasing", Map.of());
         }
         new CaseKeyProvider(keys).requireNotErased(person);
@@ -119,7 +116,7 @@ record DefaultRatingService(
     }
 
     private static Optional<CaseEntity> findOwnCase(Connection connection, Actor actor, String caseNumber) {
-        return new CaseRepository(connection)
+        return EngineTransaction.of(connection).cases()
                 .findByNumber(caseNumber)
                 .filter(file -> file.applicant().equals(actor.personId()));
     }

@@ -4,11 +4,12 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.UserTaskService;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseStore;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.features.ratings.RatingService.RatedCase;
 
 /**
@@ -20,7 +21,7 @@ import org.chancery.features.ratings.RatingService.RatedCase;
 record RatedCaseLookup(UserTaskService tasks, BiFunction<Connection, CaseEntity, List<CaseService.Field>> facts) {
 
     Optional<RatedCase> find(Connection connection, Actor actor, String followUp) {
-        CaseRepository cases = new CaseRepository(connection);
+        CaseStore cases = EngineTransaction.of(connection).cases();
         return new RatingRepository(connection)
                 .findByFollowUp(followUp)
                 .filter(rated -> isHandling(actor, cases.findByNumber(followUp).orElseThrow(), cases))
@@ -28,7 +29,7 @@ record RatedCaseLookup(UserTaskService tasks, BiFunction<Connection, CaseEntity,
                 .map(file -> new RatedCase(file.summary(), file.definitionId(), facts.apply(connection, file)));
     }
 
-    private boolean isHandling(Actor actor, CaseEntity followUp, CaseRepository cases) {
+    private boolean isHandling(Actor actor, CaseEntity followUp, CaseStore cases) {
         return !followUp.applicant().equals(actor.personId())
                 && cases.findAccessVeto(followUp, actor).isEmpty()
                 && !tasks.inbox(actor, followUp.number()).isEmpty();

@@ -15,8 +15,8 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.node.Engine;
 
 /** Shows the rated case next to the follow-up of a poor rating. Hidden if the engine withholds it from the user. */
 class RatedCasePanel extends Section implements ConsoleModule.CasePanel {

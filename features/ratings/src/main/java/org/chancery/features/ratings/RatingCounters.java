@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
 import org.chancery.features.ratings.RatingService.Totals;
@@ -43,7 +43,7 @@ record RatingCounters(Connection connection) {
     }
 
     private void increment(String counterName, String service) {
-        new RegisterRepository(connection).next(PREFIX + counterName + " " + service);
+        EngineTransaction.of(connection).increment(PREFIX + counterName + " " + service);
     }
 
     List<Totals> counts() {

@@ -5,10 +5,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.ratings.RatingService.Exclusion;
 import org.chancery.features.ratings.RatingService.Grade;
 import org.chancery.features.ratings.RatingService.Rating;
@@ -21,7 +20,7 @@ record RatingRepository(Connection connection) {
 
     /** Locks the case, so that a concurrent request waits and then finds it already rated. */
     void lockCase(String caseNumber) {
-        new CaseRepository(connection).lock(caseNumber);
+        EngineTransaction.of(connection).cases().lock(caseNumber);
     }
 
     void insert(CaseEntity rated, Grade grade, Instant at, Optional<String> followUp) {
@@ -57,7 +56,7 @@ record RatingRepository(Connection connection) {
     }
 
     Optional<RatedCase> findByFollowUp(String followUp) {
-        return CaseArchive.of(connection)
+        return EngineTransaction.of(connection).projection()
                 .queryWithDatabase(source -> Jdbc.query(
                         source,
                         "select CASE_NUMBER_, SERVICE_, GRADE_ from CH_RATING where FOLLOW_UP_ = ?",

@@ -1,19 +1,19 @@
 package org.chancery.features.ratings;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.PUBLIC;
 
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Command;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Permission;
-import org.chancery.engine.RouteByCase;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.RouteByCase;
+import org.chancery.engine.api.cases.CaseService;
 
 /**
  * Manages applicants' ratings of how their cases were handled (好差评, 国办发〔2019〕51号; ADR 0037). A rating's record contains

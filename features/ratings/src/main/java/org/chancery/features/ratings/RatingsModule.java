@@ -4,15 +4,14 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.conformance.ConformanceExtension;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseExtension;
-import org.chancery.engine.persistence.CaseTable;
-import org.chancery.engine.scenario.ScenarioExtension;
-import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.spi.cases.CaseTable;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.scenario.ScenarioExtension;
 
 /** Connects ratings to the engine. */
 public final class RatingsModule implements ServiceExtension, CaseExtension, ScenarioExtension, ConformanceExtension {
@@ -27,12 +26,8 @@ public final class RatingsModule implements ServiceExtension, CaseExtension, Sce
     @Override
     public void register(ModuleContext c) {
         var followUps = new RatingFollowUpHandler(
-                c.engine().getRuntimeService(),
-                c.models(),
-                c.keys(),
-                c.shard(),
-                c.config().officeClock());
-        var ratedCases = new RatedCaseLookup(c.tasks(), c.cases()::fieldsForReviewer);
+                c.runtime(), c.models(), c.keys(), c.clock());
+        var ratedCases = new RatedCaseLookup(c.tasks(), c.runtime()::fieldsForReviewer);
         var ratings = new DefaultRatingService(c.transactions(), followUps, ratedCases, c.keys(), c.shard(), c.clock());
         c.services().register(RatingService.class, ratings, CrossShardRatingService.class);
     }
@@ -58,7 +53,7 @@ public final class RatingsModule implements ServiceExtension, CaseExtension, Sce
     }
 
     @Override
-    public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
+    public void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {
         RatingFollowUpHandler.onCaseEnded(connection, ended, instance);
     }
 

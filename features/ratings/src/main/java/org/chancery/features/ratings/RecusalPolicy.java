@@ -4,10 +4,10 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseHistoryService;
-import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseHistoryReader;
+import org.chancery.engine.spi.cases.CaseStore;
+import org.chancery.engine.spi.cases.EngineTransaction;
 
 /**
  * Hides a rating's follow-up from the staff who were rated (回避), even if they also work for the hotline, because it
@@ -26,16 +26,16 @@ record RecusalPolicy(Connection connection) {
                 || caseEntity.applicant().equals(personId)) {
             return false;
         }
-        Connection database = CaseArchive.of(connection).database();
+        Connection database = EngineTransaction.of(connection).projection().database();
         Optional<CaseEntity> rated = new RatingRepository(database)
                 .findByFollowUp(caseEntity.number())
-                .flatMap(rating -> new CaseRepository(database).findSummary(rating.caseNumber()));
+                .flatMap(rating -> EngineTransaction.of(database).cases().findSummary(rating.caseNumber()));
         if (rated.isEmpty()) {
             return true; // every follow-up has a rating, so it was removed
         }
-        List<CaseHistoryService.Participant> links =
-                CaseHistoryService.findParticipants(database, rated.get().rootId());
-        CaseRepository cases = new CaseRepository(connection);
+        List<CaseHistoryReader.Participant> links =
+                EngineTransaction.of(database).history().findParticipants(rated.get().rootId());
+        CaseStore cases = EngineTransaction.of(connection).cases();
         return links.stream()
                 .anyMatch(link -> link.group() == null
                         ? personId.equals(link.person())

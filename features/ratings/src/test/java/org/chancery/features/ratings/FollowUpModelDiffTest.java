@@ -1,6 +1,6 @@
 package org.chancery.features.ratings;
 
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.comparison.ModelDiffPropertyTest;
 import org.chancery.rules.TestCalendar;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PermitFixture;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

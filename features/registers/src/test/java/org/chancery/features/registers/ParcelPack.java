@@ -3,7 +3,7 @@ package org.chancery.features.registers;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
 
 /** A pack with a register of parcels, and one small process for each operation. */
 public final class ParcelPack {

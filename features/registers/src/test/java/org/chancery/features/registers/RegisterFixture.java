@@ -19,21 +19,21 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.chancery.audit.conformance.ConformanceChecker;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.FieldValidator;
 import org.chancery.engine.LicenceNodeFixture;
-import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PermitFixture;
-import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.bundle.FieldValidator;
+import org.chancery.engine.api.bundle.ServiceBundle;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /** A node without Raft that runs the {@link ParcelPack}. */
@@ -167,7 +167,7 @@ public final class RegisterFixture implements AutoCloseable {
 
     /** Returns the first column of a query's rows. */
     List<String> query(String sql) {
-        return new TransactionRunner(
+        return new CommandTransactionRunner(
                         (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration())
                 .run(connection -> Jdbc.strings(connection, sql));
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.ModelDiffService.Change;
-import org.chancery.engine.ModelDiffService.Severity;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.workbench.ModelDiffService.Change;
+import org.chancery.engine.api.workbench.ModelDiffService.Severity;
 import org.chancery.engine.modeldiff.ModelFilesDiff;
 import org.junit.jupiter.api.Test;
 

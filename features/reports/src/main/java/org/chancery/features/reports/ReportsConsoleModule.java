@@ -1,9 +1,9 @@
 package org.chancery.features.reports;
 
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
-import static org.chancery.engine.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.SUPERVISOR;
 
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.Set;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.shell.NavigationItem.Group;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.springframework.context.annotation.Configuration;
 
 /** Adds the reports to the menu, and makes them the supervisors' start page. */

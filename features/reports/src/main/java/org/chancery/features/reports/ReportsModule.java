@@ -1,8 +1,8 @@
 package org.chancery.features.reports;
 
 import java.util.List;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.features.reports.api.ProcessMiningService;
 import org.chancery.features.reports.api.StatisticsService;
 import org.chancery.features.reports.engine.processmining.CrossShardProcessMiningService;
@@ -34,7 +34,7 @@ public final class ReportsModule implements ServiceExtension {
                 .register(
                         ProcessMiningService.class,
                         new DefaultProcessMiningService(
-                                c.shard().name(), c.ledger(), c.decryptor(), c.transactions(), c.models()),
+                                c.shard().name(), c.ledger(), c::parse, c.transactions(), c.models()),
                         CrossShardProcessMiningService.class);
     }
 }

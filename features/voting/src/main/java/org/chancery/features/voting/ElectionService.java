@@ -1,8 +1,8 @@
 package org.chancery.features.voting;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.PUBLIC;
-import static org.chancery.engine.Permission.Check.SELF;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.PUBLIC;
+import static org.chancery.engine.api.Permission.Check.SELF;
 
 import java.io.OutputStream;
 import java.time.Instant;
@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Command;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.Permission;
 import org.chancery.features.voting.board.BoardEntry;
 import org.chancery.features.voting.board.BulletinBoard.TrackedBallot;
 import org.chancery.features.voting.board.BulletinBoard.Turnout;

@@ -1,7 +1,7 @@
 package org.chancery.features.access.conformance;
 
 import java.util.Set;
-import org.chancery.engine.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
 
 /** Declares the events of access logs and vaults. The checker of registers adds the logs' entries to the state map. */
 public final class AccessConformance implements ConformanceExtension {

@@ -17,8 +17,8 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.access.TrackerService;
 import org.springframework.context.annotation.Configuration;
 

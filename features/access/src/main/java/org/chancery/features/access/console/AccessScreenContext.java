@@ -9,7 +9,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.TrackerService;
 import org.chancery.features.access.VaultService;

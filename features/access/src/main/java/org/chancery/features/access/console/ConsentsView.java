@@ -18,7 +18,7 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.access.ConsentService.Consent;
 import org.chancery.features.access.ConsentService.Purpose;
 import org.chancery.features.access.TrackerService;

@@ -11,7 +11,7 @@ import org.chancery.console.shell.HtmlCheckboxGroup;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.access.ConsentService.Purpose;
 
 /** Adds the choice of a purpose, and then of its fields, to a form. */

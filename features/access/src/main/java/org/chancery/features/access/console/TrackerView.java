@@ -23,7 +23,7 @@ import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService;
 

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.spi.module.ModuleContext;
 
 /** Gives the module's classes one shard, and this node's replica of the main one. */
 record AccessContext(ModuleContext module) {
@@ -24,7 +24,7 @@ record AccessContext(ModuleContext module) {
 
     /** Policies, registers, consents and accounts are in the main shard. */
     <T> T readMain(Function<Connection, T> query) {
-        return module.shard().replicas().main().read(query);
+        return module.shard().main().read(query);
     }
 
     /** Commits a record that names no actor, because its content would then be linked to a person. */
@@ -46,7 +46,7 @@ record AccessContext(ModuleContext module) {
     }
 
     AccountService accounts() {
-        return module.shard().replicas().main().services().service(AccountService.class);
+        return module.shard().main().services().service(AccountService.class);
     }
 
     Optional<String> findIdentifier(String personId) {

@@ -2,8 +2,8 @@ package org.chancery.features.access.engine;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.PersonalFieldCipher;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.privacy.PersonalFieldCipher;
 import org.chancery.ledger.Sha256;
 
 /**

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService.Details;
 import org.chancery.features.access.engine.AccessLogService.LogId;
 import org.chancery.features.access.engine.AccessLogService.PendingEntry;
 import org.chancery.features.registers.StateProofService;
 import org.chancery.ledger.Sha256;
-import org.operaton.bpm.engine.OptimisticLockingException;
 
 /** Accesses {@code CH_ACCESS_ENTRY} within one transaction. */
 record AccessLogRepository(Connection connection, LogKeys keys) {
@@ -61,7 +61,7 @@ record AccessLogRepository(Connection connection, LogKeys keys) {
      * check sees it, or takes the same number as the read, and one of the two transactions is repeated.
      *
      * @return the ids of the reads whose consent has ended
-     * @throws OptimisticLockingException if another transaction has appended to one of the logs
+     * @throws RuntimeException a {@linkplain EngineTransaction#conflict conflict} if another transaction has appended to one of the logs
      */
     List<String> append(List<PendingEntry> entries, Instant now) {
         Map<LogId, AccessLog> logs =
@@ -113,7 +113,7 @@ record AccessLogRepository(Connection connection, LogKeys keys) {
             insert.executeUpdate();
         } catch (SQLException e) {
             if (CONFLICTS.contains(String.valueOf(e.getSQLState()))) {
-                throw new OptimisticLockingException("an access log has grown meanwhile");
+                throw EngineTransaction.conflict("an access log has grown meanwhile");
             }
             throw Jdbc.translate(e);
         }

@@ -1,8 +1,8 @@
 package org.chancery.features.access.engine;
 
 import java.util.List;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService;
 

@@ -13,13 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.disclosure.DisclosureGate;
-import org.chancery.engine.expression.DmnDecision;
-import org.chancery.engine.expression.DmnModel;
-import org.chancery.engine.expression.FeelEnvironment;
-import org.chancery.engine.json.DeclarationNode;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.json.DeclarationNode;
+import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.chancery.engine.spi.expression.CompiledDecision;
+import org.chancery.engine.spi.template.TemplateProperties;
 
 /**
  * What a file {@code NAME.access} declares, with its decision. Thread-safe.
@@ -36,7 +34,7 @@ record AccessPolicy(
         Map<String, Purpose> purposes,
         Set<String> sensitive,
         boolean vault,
-        DmnDecision decision,
+        CompiledDecision decision,
         Optional<Map<List<Object>, Optional<String>>> answers) {
 
     static final String SUFFIX = ".access";
@@ -88,8 +86,8 @@ record AccessPolicy(
             purpose.require(!parsed.fields().isEmpty(), "fields");
             purposes.put(purpose.name(), parsed);
         }
-        DmnDecision decision =
-                DmnModel.parse(dmn.getBytes(StandardCharsets.UTF_8)).decisions().get(parseDecisionId(file));
+        CompiledDecision decision =
+                CompiledDecision.parseAll(dmn.getBytes(StandardCharsets.UTF_8)).get(parseDecisionId(file));
         decision.inputs().keySet().stream()
                 .filter(input -> !INPUTS.contains(input))
                 .findFirst()
@@ -114,7 +112,7 @@ record AccessPolicy(
                     Map.of(),
                     Set.of(),
                     false,
-                    DmnModel.parse(in.readAllBytes()).decisions().get("default-policy"),
+                    CompiledDecision.parseAll(in.readAllBytes()).get("default-policy"),
                     Optional.of(new ConcurrentHashMap<>()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -165,8 +163,7 @@ record AccessPolicy(
                 "consent", consent,
                 "emergency", question.emergency());
         Map<String, Object> row = decision
-                .evaluateWithRequirements(new FeelEnvironment(inputs::get, zone, units -> {}), at)
-                .getLast()
+                .evaluate(inputs::get, zone, at)
                 .rows()
                 .stream()
                 .findFirst()

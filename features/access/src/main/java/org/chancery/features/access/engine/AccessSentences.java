@@ -8,15 +8,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.scenario.ScenarioAssertion;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.scenario.ScenarioScript.Line;
-import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.spi.scenario.ScenarioAssertion;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.scenario.ScenarioLine;
+import org.chancery.engine.spi.scenario.SentenceWording;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.TrackerService;
 import org.chancery.features.registers.RegisterService;
@@ -34,9 +34,9 @@ final class AccessSentences {
                     "the applicant lets <department> read <fields> in <register> for <purpose>",
                     "申请人授权 <部门> 读取 <字段> 于登记簿 <登记簿> 用于 <目的>",
                     true,
-                    (line, driver) -> consents(driver)
+                    (line, scenario) -> consents(scenario)
                             .give(
-                                    driver.applicant(),
+                                    scenario.applicant(),
                                     line.argument(2),
                                     line.argument(3),
                                     line.argument(0),
@@ -46,14 +46,14 @@ final class AccessSentences {
                     "the applicant withdraws all consents",
                     "申请人撤回全部授权",
                     true,
-                    (line, driver) -> consents(driver)
-                            .list(driver.applicant())
-                            .forEach(consent -> consents(driver).withdraw(driver.applicant(), consent.id()))),
+                    (line, scenario) -> consents(scenario)
+                            .list(scenario.applicant())
+                            .forEach(consent -> consents(scenario).withdraw(scenario.applicant(), consent.id()))),
             sentence(
                     "<group> asks <register> for <fields> of <key> for <purpose> and gets <fields>",
                     "<部门> 向登记簿 <登记簿> 查询 <字段> 键 <键> 用于 <目的> 得到 <字段>",
                     true,
-                    (line, driver) -> request(line, driver, "")),
+                    (line, scenario) -> request(line, scenario, "")),
             sentence(
                     "<group> urgently asks <register> for <fields> of <key> for <purpose> and gets <fields>",
                     "<部门> 紧急向登记簿 <登记簿> 查询 <字段> 键 <键> 用于 <目的> 得到 <字段>",
@@ -67,31 +67,31 @@ final class AccessSentences {
 
     private AccessSentences() {}
 
-    static Sentence sentence(String english, String chinese, boolean isAction, BiConsumer<Line, ScenarioDriver> step) {
+    static Sentence sentence(String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
         return new Sentence(
-                new SentenceWording(english, chinese), isAction, (line, run) -> step.accept(line, run.driver()));
+                new SentenceWording(english, chinese), isAction, step);
     }
 
     /** A scenario's people have no accounts, so this creates one that cannot sign in. */
-    private static void verify(Line line, ScenarioDriver driver) {
-        AccountService accounts = driver.environment().service(AccountService.class);
-        Actor applicant = driver.applicant();
+    private static void verify(ScenarioLine line, ScenarioContext scenario) {
+        AccountService accounts = scenario.service(AccountService.class);
+        Actor applicant = scenario.applicant();
         if (accounts.findByPersonId(applicant.personId()).isEmpty()) {
             accounts.provision(
                     List.of(UserAccount.of(applicant, applicant.personId(), Map.of("und", "Applicant"), "")));
         }
         accounts.verifyIdentity(
-                driver.environment().actors().apply("amr"),
+                scenario.actor("amr"),
                 accounts.findByPersonId(applicant.personId()).orElseThrow().username(),
                 line.argument(0));
     }
 
-    private static void request(Line line, ScenarioDriver driver, String justification) {
+    private static void request(ScenarioLine line, ScenarioContext scenario, String justification) {
         Set<String> asked = split(line.argument(2));
-        RegisterService.Answer answer = driver.environment()
+        RegisterService.Answer answer = scenario
                 .service(RegisterService.class)
                 .request(
-                        driver.environment().actors().apply(line.argument(0)),
+                        scenario.actor(line.argument(0)),
                         line.argument(1),
                         line.argument(3),
                         asked,
@@ -102,20 +102,20 @@ final class AccessSentences {
     }
 
     /** Continues with the review case, if the read has opened one. */
-    private static void requestUrgently(Line line, ScenarioDriver driver) {
-        Supplier<List<String>> reviews = () -> driver.environment()
+    private static void requestUrgently(ScenarioLine line, ScenarioContext scenario) {
+        Supplier<List<String>> reviews = () -> scenario
                 .transactions()
                 .run(connection -> Jdbc.strings(
                         connection, "select NUMBER_ from CH_CASE where SERVICE_ = ?", TrackerService.REVIEW));
         List<String> before = reviews.get();
-        request(line, driver, JUSTIFICATION);
-        reviews.get().stream().filter(number -> !before.contains(number)).forEach(driver::addCase);
+        request(line, scenario, JUSTIFICATION);
+        reviews.get().stream().filter(number -> !before.contains(number)).forEach(scenario::addCase);
     }
 
-    private static void assertTracked(Line line, ScenarioDriver driver) {
+    private static void assertTracked(ScenarioLine line, ScenarioContext scenario) {
         String expected = List.of(line.argument(0), split(line.argument(1)), line.argument(2))
                 .toString();
-        List<String> found = driver.environment().service(TrackerService.class).list(driver.applicant()).stream()
+        List<String> found = scenario.service(TrackerService.class).list(scenario.applicant()).stream()
                 .map(entry -> List.of(entry.kind(), new TreeSet<>(entry.fields()), entry.department())
                         .toString())
                 .toList();
@@ -128,7 +128,7 @@ final class AccessSentences {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static ConsentService consents(ScenarioDriver driver) {
-        return driver.environment().service(ConsentService.class);
+    private static ConsentService consents(ScenarioContext scenario) {
+        return scenario.service(ConsentService.class);
     }
 }

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.disclosure.DisclosureGate;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.disclosure.DisclosureGate;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService.Details;
 import org.chancery.features.access.engine.AccessLogService.PendingEntry;
-import org.operaton.bpm.engine.OptimisticLockingException;
 
 /** Collects the requests of one call, and merges their fields into one entry for each log and outcome. */
 final class AccessSession implements DisclosureGate.Session {
@@ -117,7 +117,7 @@ final class AccessSession implements DisclosureGate.Session {
         if (!new AccessLogRepository(connection, context.keys())
                 .append(entries, context.now())
                 .isEmpty()) {
-            throw new OptimisticLockingException("a consent has just ended"); // the repeated step is refused
+            throw EngineTransaction.conflict("a consent has just ended"); // the repeated step is refused
         }
     }
 }

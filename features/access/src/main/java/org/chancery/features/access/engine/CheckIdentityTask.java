@@ -3,15 +3,15 @@ package org.chancery.features.access.engine;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.TemplateDescriptor;
-import org.chancery.engine.TemplateDescriptor.Property;
-import org.chancery.engine.cases.ServiceTaskContext;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TemplateTask;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 
 /**
  * Ends with the BPMN error {@code unverified} unless a field holds the verified identity number of the applicant's
@@ -30,12 +30,11 @@ record CheckIdentityTask(String identityField) implements TemplateTask {
     @Override
     public void run(Context handlerContext) {
         ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
-        String applicant = new CaseRepository(context.connection())
+        String applicant = EngineTransaction.of(context.connection()).cases()
                 .findByNumber(context.caseNumber())
                 .orElseThrow()
                 .applicant();
         String verified = context.shard()
-                .replicas()
                 .main()
                 .services()
                 .service(AccountService.class)

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.access.ConsentService.Consent;
 
 /** Accesses one identity number's rows in {@code CH_CONSENT}, within one transaction. Writers must also append to its log. */

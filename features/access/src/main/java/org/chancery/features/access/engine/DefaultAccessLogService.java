@@ -4,12 +4,10 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.authorization.WriteRateLimiter;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService;
 
@@ -17,8 +15,6 @@ import org.chancery.features.access.TrackerService;
 record DefaultAccessLogService(AccessContext context, WriteRateLimiter emergencies) implements AccessLogService {
 
     private static final int EMERGENCIES_PER_HOUR = 60;
-
-    private static final Actor OFFICE = new Actor(Actor.NO_APPLICANT, "", Set.of(), Set.of());
 
     DefaultAccessLogService(AccessContext context) {
         this(context, new WriteRateLimiter(context.module().clock(), EMERGENCIES_PER_HOUR, "access.rate-limited"));
@@ -43,7 +39,7 @@ record DefaultAccessLogService(AccessContext context, WriteRateLimiter emergenci
     private void openReview(Connection connection, PendingEntry pending) {
         ModuleContext module = context.module();
         String request = "access " + pending.entry().id();
-        if (module.cases().starter().isOpened(connection, request)) {
+        if (module.runtime().isOpened(connection, request)) {
             return;
         }
         Map<String, Object> values = Map.of(
@@ -56,15 +52,6 @@ record DefaultAccessLogService(AccessContext context, WriteRateLimiter emergenci
         FormSchema form = new FormSchema(
                 TrackerService.REVIEW,
                 values.keySet().stream().sorted().map(FormField::result).toList());
-        module.cases()
-                .starter()
-                .prepareOpening(
-                        OFFICE,
-                        module.models().requireLatestActive(TrackerService.REVIEW),
-                        form,
-                        values,
-                        request,
-                        (same, number) -> {})
-                .apply(connection);
+        module.runtime().open(connection, TrackerService.REVIEW, form, values, request);
     }
 }

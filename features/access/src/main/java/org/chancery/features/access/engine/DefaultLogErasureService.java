@@ -2,14 +2,14 @@ package org.chancery.features.access.engine;
 
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.SubjectErasure;
-import org.chancery.engine.SubjectErasure.Target;
-import org.chancery.engine.erasure.SubjectErasureWorkflow;
-import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
+import org.chancery.engine.api.erasure.SubjectErasure;
+import org.chancery.engine.api.erasure.SubjectErasure.Target;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.module.SubjectErasureWorkflow;
 import org.chancery.features.access.LogErasureService;
 import org.chancery.ledger.Receipt;
 
@@ -19,7 +19,7 @@ record DefaultLogErasureService(AccessContext context, SubjectErasureWorkflow er
     private static final String KIND = "access-log";
 
     DefaultLogErasureService(AccessContext context) {
-        this(context, new SubjectErasureWorkflow(context.module(), KIND, (event, target) -> {}));
+        this(context, context.module().newErasureWorkflow(KIND, (event, target) -> {}));
     }
 
     @Override
@@ -30,7 +30,7 @@ record DefaultLogErasureService(AccessContext context, SubjectErasureWorkflow er
         return erasures.request(
                 actor,
                 legalBasis,
-                connection -> new CaseRepository(connection)
+                connection -> EngineTransaction.of(connection).cases()
                         .findByNumber(caseNumber)
                         .map(found -> new Target(id.keyId(), found.number(), log.encrypt(KIND, identifier)))
                         .orElseThrow(() -> new NotFound("case", caseNumber)));
@@ -46,7 +46,7 @@ record DefaultLogErasureService(AccessContext context, SubjectErasureWorkflow er
         erasures.confirm(
                 actor,
                 id,
-                (connection, target) -> SubjectErasureWorkflow.requireNoLegalHold(connection, target.scope()));
+                (connection, target) -> EngineTransaction.of(connection).requireNoLegalHold(target.scope()));
     }
 
     @Override

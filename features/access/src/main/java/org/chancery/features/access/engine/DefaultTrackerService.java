@@ -12,21 +12,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.ShardRegistry;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseHistoryService;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.shard.JurisdictionMap;
-import org.chancery.engine.shard.LocalShardReplicas;
-import org.chancery.engine.shard.ShardReplica;
-import org.chancery.engine.value.CanonicalJson;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.value.CanonicalJson;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.shard.LocalShard;
+import org.chancery.engine.spi.shard.ShardReader;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerService;
 import org.chancery.features.access.engine.AccessLogRepository.Row;
@@ -72,7 +70,7 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
     /** Of a read that is in several logs, it keeps the entry in the first. The limit applies to each log. */
     private List<Details> read(List<LogId> ids, int limit) {
         Map<String, Details> byId = new LinkedHashMap<>();
-        for (ShardReplica shard : shards()) {
+        for (ShardReader shard : shards()) {
             ids.stream()
                     .flatMap(id -> keysOf(shard).find(id).stream())
                     .flatMap(log -> query(shard, rows -> rows.findLatest(log, limit)).stream())
@@ -91,21 +89,21 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
     }
 
     /** Fails if this node lacks one, so that a tracker is never silently incomplete. */
-    private List<ShardReplica> shards() {
-        LocalShardReplicas replicas = context.module().shard().replicas();
+    private List<ShardReader> shards() {
+        LocalShard local = context.module().shard();
         return Stream.concat(
                         Stream.of(ShardRegistry.MAIN),
-                        context.readMain(JurisdictionMap::read).byShard().keySet().stream())
+                        context.module().shard().additionalShards().stream())
                 .distinct()
-                .map(replicas::require)
+                .map(local::replica)
                 .toList();
     }
 
-    private static LogKeys keysOf(ShardReplica shard) {
+    private static LogKeys keysOf(ShardReader shard) {
         return new LogKeys(shard.name(), shard.keys());
     }
 
-    private static <T> T query(ShardReplica shard, Function<AccessLogRepository, T> query) {
+    private static <T> T query(ShardReader shard, Function<AccessLogRepository, T> query) {
         return shard.read(connection -> query.apply(new AccessLogRepository(connection, keysOf(shard))));
     }
 
@@ -123,7 +121,7 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
         if (!listLogs(actor).contains(wanted)) {
             throw new NotFound("log", "");
         }
-        ShardReplica shard = context.module().shard().replicas().require(wanted.shard());
+        ShardReader shard = context.module().shard().replica(wanted.shard());
         LogId id = wanted.byIdentifier()
                 ? context.keys()
                         .ofIdentifier(context.findIdentifier(actor.personId()).orElseThrow())
@@ -212,7 +210,7 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
 
     @Override
     public Optional<Details> findByCase(Actor actor, String caseNumber) {
-        return context.readMain(connection -> new CaseRepository(connection).findByNumber(caseNumber))
+        return context.readMain(connection -> EngineTransaction.of(connection).cases().findByNumber(caseNumber))
                 .filter(found -> Set.of(OBJECTION, REVIEW).contains(found.service())
                         && !found.applicant().equals(actor.personId()))
                 .filter(found ->
@@ -223,7 +221,7 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
     /** An objection can only be about an entry in its applicant's own logs. */
     private Optional<Details> findRead(CaseEntity found) {
         Map<String, Object> variables = context.readMain(
-                connection -> new CaseHistoryService(context.module().engine()).findVariables(found.rootId()));
+                connection -> EngineTransaction.of(connection).history().findVariables(found.rootId()));
         List<LogId> logs = found.service().equals(REVIEW)
                 ? List.of(EntryCodec.read(String.valueOf(variables.get("log")), LogId.class))
                 : findLogIds(Optional.of(found.applicant()), context.findIdentifier(found.applicant()));

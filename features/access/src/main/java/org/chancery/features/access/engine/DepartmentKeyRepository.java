@@ -2,7 +2,7 @@ package org.chancery.features.access.engine;
 
 import java.sql.Connection;
 import java.util.Optional;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 
 /** Accesses {@code CH_DEPARTMENT_KEY} within one transaction. */
 record DepartmentKeyRepository(Connection connection) {

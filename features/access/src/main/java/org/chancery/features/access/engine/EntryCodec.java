@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.util.UUID;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.RecordId;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.RecordId;
 
 /** Converts entries and consents to JSON, with times in ISO 8601. Its errors never quote the content. */
 final class EntryCodec {

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
+import org.chancery.engine.spi.privacy.ShardScopedSubjectKeyStore;
 import org.chancery.features.access.engine.AccessLogService.LogId;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;

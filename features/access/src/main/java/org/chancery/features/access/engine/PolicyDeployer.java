@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.model.DeploymentExtension;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.engine.RegisterReader;
 

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 
 /** Accesses {@code CH_ACCESS_POLICY} within one transaction of the main shard. */
 record PolicyRepository(Connection connection) {

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.features.access.TrackerEntry;
 import org.chancery.features.access.TrackerEntry.Kind;
 import org.chancery.features.access.TrackerService;
@@ -90,7 +90,7 @@ final class RequestEvaluator {
     }
 
     private ProcessMetadata process() {
-        return context.module().models().files().process(definitionIds.getFirst());
+        return context.module().models().process(definitionIds.getFirst());
     }
 
     private boolean isEmergency() {
@@ -187,7 +187,7 @@ final class RequestEvaluator {
     }
 
     private boolean hasAccount(String subject) {
-        return subjects.isParticipant(subject) || new CaseRepository(connection).isApplicant(subject);
+        return subjects.isParticipant(subject) || EngineTransaction.of(connection).cases().isApplicant(subject);
     }
 
     private TrackerService.Details describe(Outcome outcome, Optional<String> refusal, boolean ownCase) {

@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.ServiceOutline;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.PartyRepository;
-import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.model.ServiceOutline;
+import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.module.ModuleContext;
 
 /** Finds the people behind the subject keys of one request. Used within one transaction. */
 final class SubjectResolver {
@@ -38,7 +37,7 @@ final class SubjectResolver {
         request.caseEntity().ifPresent(caseEntity -> {
             CaseSubjectIds subjects = CaseSubjectIds.of(caseEntity);
             participants.put(caseEntity.applicant(), caseEntity.applicant());
-            new PartyRepository(connection)
+            EngineTransaction.of(connection).parties()
                     .findJoined(caseEntity.number())
                     .forEach((party, person) -> participants.put(subjects.forSubject(party), person));
             notes = subjects.forSubject(FormField.NOTES);
@@ -48,17 +47,12 @@ final class SubjectResolver {
                 }
             });
             List<FormField> fields = context.models()
-                    .files()
                     .forms(caseEntity.definitionId())
                     .flatMap(form -> form.fields().stream())
                     .toList();
-            for (var row : new PersonalFieldRepository(connection, context.keys()).findAllRows(caseEntity.number())) {
+            for (var row : EngineTransaction.of(connection).personalFields(context.keys()).findReadable(caseEntity.number())) {
                 if (request.register().isEmpty()) {
-                    row.decrypted()
-                            .value()
-                            .filter(text -> !text.isEmpty())
-                            .flatMap(
-                                    text -> findIdentifier(fields, PersonalFieldRepository.fieldKey(row.field()), text))
+                    findIdentifier(fields, row.key(), row.value())
                             .ifPresent(number -> identifiers.merge(
                                     row.personId(), number, (one, other) -> one.equals(other) ? one : ""));
                 }

@@ -3,8 +3,8 @@ package org.chancery.features.access.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.GeneralSecurityException;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.ledger.Sha256;
 
 /**

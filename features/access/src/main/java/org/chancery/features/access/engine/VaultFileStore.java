@@ -1,17 +1,15 @@
 package org.chancery.features.access.engine;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.ledger.Ledger;
 
 /** Keeps a vault's files in the ledger only, as for a case's documents: in the private parts of {@code content-kept} records. */
@@ -48,11 +46,7 @@ record VaultFileStore(AccessContext context, VaultCipher cipher) {
         for (UUID record : records) {
             String part = ledger.find(record)
                     .map(committed -> ledger.leaf(committed.index()))
-                    .flatMap(context.module().decryptor())
-                    .map(found -> JsonCodec.parse(new String(found.withheld(), StandardCharsets.UTF_8))
-                            .path("0")
-                            .path(PATH)
-                            .asText())
+                    .map(leaf -> context.module().parse(leaf).withheld().apply(0).path(PATH).textValue())
                     .orElseThrow(() -> new EngineException.Failed("the record " + record + " is missing", null));
             file.writeBytes(
                     cipher.decrypt(record.toString(), Base64.getDecoder().decode(part)));

@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.SubjectErasure;
-import org.chancery.engine.erasure.SubjectErasureWorkflow;
+import org.chancery.engine.api.erasure.SubjectErasure;
+import org.chancery.engine.spi.module.SubjectErasureWorkflow;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 

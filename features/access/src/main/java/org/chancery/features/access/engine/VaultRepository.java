@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.access.VaultService.Item;
 
 /** Accesses one vault's rows in {@code CH_VAULT} and {@code CH_VAULT_ITEM}, within one transaction. */

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.scenario.ScenarioAssertion;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.scenario.ScenarioScript.Line;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.erasure.ErasureService;
+import org.chancery.engine.spi.scenario.ScenarioAssertion;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.scenario.ScenarioLine;
 import org.chancery.features.access.VaultService;
 import org.chancery.features.access.VaultService.Envelope;
 
@@ -49,9 +49,9 @@ final class VaultSentences {
 
     private VaultSentences() {}
 
-    private static void store(Line line, ScenarioDriver driver) {
-        VaultService vaults = vaults(driver);
-        Actor owner = driver.applicant();
+    private static void store(ScenarioLine line, ScenarioContext scenario) {
+        VaultService vaults = vaults(scenario);
+        Actor owner = scenario.applicant();
         if (vaults.find(owner).isEmpty()) {
             vaults.create(owner, newPublicKey());
         }
@@ -63,13 +63,13 @@ final class VaultSentences {
         }
     }
 
-    private static void share(Line line, ScenarioDriver driver) {
-        VaultService vaults = vaults(driver);
-        Actor owner = driver.applicant();
+    private static void share(ScenarioLine line, ScenarioContext scenario) {
+        VaultService vaults = vaults(scenario);
+        Actor owner = scenario.applicant();
         Set<String> sections = split(line.argument(0));
         String department = line.argument(2);
         if (vaults.findDepartmentKey(owner, department).isEmpty()) {
-            vaults.registerDepartmentKey(driver.environment().actors().apply(department), newPublicKey());
+            vaults.registerDepartmentKey(scenario.actor(department), newPublicKey());
         }
         vaults.grant(
                 owner,
@@ -88,20 +88,20 @@ final class VaultSentences {
                                 .collect(Collectors.toMap(Envelope::id, item -> random(SEALED_KEY_BYTES)))));
     }
 
-    private static void assertRefused(Line line, ScenarioDriver driver) {
+    private static void assertRefused(ScenarioLine line, ScenarioContext scenario) {
         String code = "nothing";
         try {
-            share(line, driver);
+            share(line, scenario);
         } catch (InvalidInput invalid) {
             code = invalid.problems().getFirst().code();
         }
         ScenarioAssertion.assertEqual(line.argument(4), code);
     }
 
-    private static void open(Line line, ScenarioDriver driver) {
-        VaultService.Answer answer = vaults(driver)
+    private static void open(ScenarioLine line, ScenarioContext scenario) {
+        VaultService.Answer answer = vaults(scenario)
                 .request(
-                        driver.environment().actors().apply(line.argument(0)),
+                        scenario.actor(line.argument(0)),
                         new VaultService.Request(
                                 line.argument(3), line.argument(4), line.argument(2), split(line.argument(1))));
         Set<String> sections = new TreeSet<>();
@@ -109,11 +109,11 @@ final class VaultSentences {
         ScenarioAssertion.assertEqual(split(line.argument(5)), sections);
     }
 
-    private static void erase(Line line, ScenarioDriver driver) {
-        vaults(driver).erase(driver.applicant());
+    private static void erase(ScenarioLine line, ScenarioContext scenario) {
+        vaults(scenario).erase(scenario.applicant());
         ScenarioAssertion.assertEqual(
                 ErasureService.State.ERASED,
-                vaults(driver).listErasures(driver.applicant()).getFirst().state());
+                vaults(scenario).listErasures(scenario.applicant()).getFirst().state());
     }
 
     private static String newPublicKey() {
@@ -126,7 +126,7 @@ final class VaultSentences {
         return AccessLog.encode(AesGcm.randomBytes(bytes));
     }
 
-    private static VaultService vaults(ScenarioDriver driver) {
-        return driver.environment().service(VaultService.class);
+    private static VaultService vaults(ScenarioContext scenario) {
+        return scenario.service(VaultService.class);
     }
 }

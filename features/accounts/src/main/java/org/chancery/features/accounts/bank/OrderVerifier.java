@@ -6,9 +6,9 @@ import java.util.Currency;
 import java.util.function.Predicate;
 import org.chancery.audit.attestation.CertificationPolicy;
 import org.chancery.audit.attestation.FinalityProof;
-import org.chancery.engine.conformance.LedgerConformance;
-import org.chancery.engine.conformance.ModuleChecker;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.conformance.ModuleChecker;
+import org.chancery.engine.spi.conformance.RecordEventReader;
 
 /**
  * What a bank checks before it executes an order: that a final record has ordered exactly this payment. It reads the
@@ -22,7 +22,7 @@ public record OrderVerifier(CertificationPolicy policy) implements Predicate<Pay
     public boolean test(PaymentOrder order) {
         try {
             FinalityProof proof = JsonCodec.read(order.proof(), FinalityProof.class);
-            return LedgerConformance.eventsIn(proof.leaf(), proof.record().getBytes(StandardCharsets.UTF_8)).stream()
+            return RecordEventReader.INSTANCE.read(proof.leaf(), proof.record().getBytes(StandardCharsets.UTF_8)).stream()
                     .anyMatch(event -> describes(event, order) && proof.isValid(policy, event.caseName()));
         } catch (RuntimeException malformed) {
             return false;

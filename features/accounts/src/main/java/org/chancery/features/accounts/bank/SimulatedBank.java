@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 
 /** A bank for demos, scenarios and tests. It reads and writes the same files as a real one. Thread-safe. */
 public final class SimulatedBank implements Bank {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.conformance.ConformanceExtension;
-import org.chancery.engine.conformance.ModuleChecker;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ModuleChecker;
 
 /** Connects books to the conformance checker. */
 public final class BookConformance implements ConformanceExtension {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import org.chancery.engine.conformance.ModuleChecker;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.conformance.ModuleChecker;
 
 /** What a witness knows about books. It caches the store, and all values that it returns may be changed in place. */
 final class BookState {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Objects;
-import org.chancery.engine.conformance.ModuleChecker.Event;
+import org.chancery.engine.spi.conformance.ModuleChecker.Event;
 import org.chancery.features.accounts.conformance.BookState.Balance;
 import org.chancery.features.accounts.conformance.BookState.Item;
 import org.chancery.features.accounts.conformance.BookState.Rules;

@@ -10,7 +10,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.portal.HtmlPage;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** A console page that is written as plain HTML. Each navigation draws it again. */
 abstract class AbstractBookView extends AbstractConsoleView implements BeforeEnterObserver {

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.chancery.console.security.FeatureApi;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

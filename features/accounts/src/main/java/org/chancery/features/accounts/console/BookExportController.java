@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.accounts.BookService.DeployedBook;
 import org.chancery.features.accounts.HledgerExporter;
 import org.springframework.context.i18n.LocaleContextHolder;

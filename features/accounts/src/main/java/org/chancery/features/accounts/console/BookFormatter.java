@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService.DeployedBook;
 import org.chancery.features.registers.RegisterService;

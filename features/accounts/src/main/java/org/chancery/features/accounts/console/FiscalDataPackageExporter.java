@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.chancery.console.shell.CsvBuilder;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService.Account;
 import org.chancery.features.accounts.BookService.DeployedBook;

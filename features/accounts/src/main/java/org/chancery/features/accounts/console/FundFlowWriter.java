@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.portal.HtmlPage;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.accounts.BookService.Account;
 import org.chancery.features.accounts.BookService.Flow;
 import org.jsoup.nodes.Element;

@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.scenario.ScenarioActors;
-import org.chancery.engine.scenario.ScenarioAssertion;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.scenario.ScenarioScript.Line;
-import org.chancery.engine.scenario.ScenarioStepException;
-import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.scenario.ScenarioActors;
+import org.chancery.engine.spi.scenario.ScenarioAssertion;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.scenario.ScenarioLine;
+import org.chancery.engine.spi.scenario.ScenarioStepException;
+import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Account;
@@ -44,45 +44,45 @@ final class AccountSentences {
                     "账簿 <账簿> 拒绝 <金额> 自 <账户> 至 <账户> 因 <代码>",
                     AccountSentences::assertImportRefused),
             action("the payment for <step> arrives", "收到 <环节> 的款项", AccountSentences::pay),
-            action("the bank executes the orders", "银行执行付款指令", (line, driver) -> exchange(driver)),
+            action("the bank executes the orders", "银行执行付款指令", (line, scenario) -> exchange(scenario)),
             action(
                     "the bank is <condition>",
                     "银行状态是 <状况>",
-                    (line, driver) -> bank(driver).setCondition(line.enumArgument(0, SimulatedBank.Condition.class))),
+                    (line, scenario) -> bank(scenario).setCondition(line.enumArgument(0, SimulatedBank.Condition.class))),
             check(
                     "account <account> of <book> holds <amount>",
                     "账户 <账户> 在账簿 <账簿> 中的余额是 <金额>",
-                    (line, driver) -> assertAmount(line, account(line, driver).balance())),
+                    (line, scenario) -> assertAmount(line, account(line, scenario).balance())),
             check(
                     "account <account> of <book> has <amount> reserved",
                     "账户 <账户> 在账簿 <账簿> 中已预留 <金额>",
-                    (line, driver) -> assertAmount(line, account(line, driver).reserved())),
+                    (line, scenario) -> assertAmount(line, account(line, scenario).reserved())),
             check(
                     "account <account> of <book> is frozen",
                     "账户 <账户> 在账簿 <账簿> 中已冻结",
-                    (line, driver) -> ScenarioAssertion.assertEqual(
-                            true, account(line, driver).frozen())),
+                    (line, scenario) -> ScenarioAssertion.assertEqual(
+                            true, account(line, scenario).frozen())),
             check(
                     "account <account> of <book> is not frozen",
                     "账户 <账户> 在账簿 <账簿> 中未冻结",
-                    (line, driver) -> ScenarioAssertion.assertEqual(
-                            false, account(line, driver).frozen())),
+                    (line, scenario) -> ScenarioAssertion.assertEqual(
+                            false, account(line, scenario).frozen())),
             check("the bank has paid <amount> to <payee>", "银行已付 <金额> 给 <收款账号>", AccountSentences::assertPaid));
 
     private AccountSentences() {}
 
-    private static Sentence action(String english, String chinese, BiConsumer<Line, ScenarioDriver> step) {
+    private static Sentence action(String english, String chinese, BiConsumer<ScenarioLine, ScenarioContext> step) {
         return new Sentence(
-                new SentenceWording(english, chinese), true, (line, run) -> step.accept(line, run.driver()));
+                new SentenceWording(english, chinese), true, step);
     }
 
-    private static Sentence check(String english, String chinese, BiConsumer<Line, ScenarioDriver> step) {
+    private static Sentence check(String english, String chinese, BiConsumer<ScenarioLine, ScenarioContext> step) {
         return new Sentence(
-                new SentenceWording(english, chinese), false, (line, run) -> step.accept(line, run.driver()));
+                new SentenceWording(english, chinese), false, step);
     }
 
-    private static void importTransfer(Line line, ScenarioDriver driver) {
-        BookService books = driver.environment().service(BookService.class);
+    private static void importTransfer(ScenarioLine line, ScenarioContext scenario) {
+        BookService books = scenario.service(BookService.class);
         Book book = books.get(AUDITOR, line.argument(0)).book();
         Posting posting = new Posting(
                 UUID.randomUUID().toString(),
@@ -96,9 +96,9 @@ final class AccountSentences {
         books.importTransfers(ScenarioActors.named(book.custodian()), book.name(), List.of(posting));
     }
 
-    private static void assertImportRefused(Line line, ScenarioDriver driver) {
+    private static void assertImportRefused(ScenarioLine line, ScenarioContext scenario) {
         try {
-            importTransfer(line, driver);
+            importTransfer(line, scenario);
         } catch (EngineException.InvalidInput refused) {
             ScenarioAssertion.assertEqual(
                     List.of(line.argument(4)),
@@ -110,41 +110,40 @@ final class AccountSentences {
         throw new ScenarioStepException("scenario.accepted");
     }
 
-    private static void pay(Line line, ScenarioDriver driver) {
+    private static void pay(ScenarioLine line, ScenarioContext scenario) {
         Payment request =
-                driver
-                        .environment()
+                scenario
                         .service(PaymentService.class)
-                        .list(AUDITOR, driver.currentCase().number())
+                        .list(AUDITOR, scenario.caseNumber())
                         .stream()
                         .filter(payment -> payment.kind() == PaymentService.Kind.REQUEST
                                 && payment.element().equals(line.argument(0)))
                         .max(Comparator.comparing(payment -> payment.state() == PaymentService.State.REQUESTED))
-                        .orElseThrow(() -> driver.notOpen(line.argument(0)));
-        bank(driver)
+                        .orElseThrow(() -> scenario.notOpen(line.argument(0)));
+        bank(scenario)
                 .receive(
                         request.office().number(),
                         request.currency(),
                         parseAmount(valueOr(line, "amount", request.amount().toPlainString())),
                         new BankParty(valueOr(line, "name", PAYER_NAME), valueOr(line, "account", PAYER_ACCOUNT)),
                         request.id());
-        exchange(driver);
+        exchange(scenario);
     }
 
-    private static String valueOr(Line line, String key, String otherwise) {
+    private static String valueOr(ScenarioLine line, String key, String otherwise) {
         return line.textValue(key).isEmpty() ? otherwise : line.textValue(key);
     }
 
-    private static void exchange(ScenarioDriver driver) {
-        driver.environment().service(PaymentService.class).exchange(bank(driver));
+    private static void exchange(ScenarioContext scenario) {
+        scenario.service(PaymentService.class).exchange(bank(scenario));
     }
 
-    private static SimulatedBank bank(ScenarioDriver driver) {
-        return driver.environment().service(SimulatedBankService.class).bank();
+    private static SimulatedBank bank(ScenarioContext scenario) {
+        return scenario.service(SimulatedBankService.class).bank();
     }
 
-    private static Account account(Line line, ScenarioDriver driver) {
-        BookService books = driver.environment().service(BookService.class);
+    private static Account account(ScenarioLine line, ScenarioContext scenario) {
+        BookService books = scenario.service(BookService.class);
         Book book = books.get(AUDITOR, line.argument(1)).book();
         String account = line.argument(0);
         if (!Book.BUILT_IN.contains(account)) {
@@ -153,16 +152,16 @@ final class AccountSentences {
         return books.account(
                 AUDITOR,
                 book.name(),
-                book.isPerCase(account) ? account + ":" + driver.currentCase().number() : account);
+                book.isPerCase(account) ? account + ":" + scenario.caseNumber() : account);
     }
 
-    private static void assertAmount(Line line, BigDecimal actual) {
+    private static void assertAmount(ScenarioLine line, BigDecimal actual) {
         ScenarioAssertion.assertEqual(format(parseAmount(line.argument(2))), format(actual));
     }
 
-    private static void assertPaid(Line line, ScenarioDriver driver) {
+    private static void assertPaid(ScenarioLine line, ScenarioContext scenario) {
         ScenarioAssertion.assertEqual(
-                format(parseAmount(line.argument(0))), format(bank(driver).totalPaidTo(line.argument(1))));
+                format(parseAmount(line.argument(0))), format(bank(scenario).totalPaidTo(line.argument(1))));
     }
 
     private static String format(BigDecimal amount) {

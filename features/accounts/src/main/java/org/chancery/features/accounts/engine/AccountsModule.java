@@ -4,23 +4,22 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.EngineServices;
-import org.chancery.engine.model.DeploymentExtension;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseExtension;
-import org.chancery.engine.scenario.ScenarioExtension;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateExtension;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.spi.model.DeploymentExtension;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.scenario.ScenarioExtension;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.SimulatedBankService;
 import org.chancery.features.accounts.bank.SimulatedBank;
 import org.chancery.features.accounts.conformance.BookConformance;
-import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /** Connects books and payments to the engine. */
 public final class AccountsModule
@@ -69,7 +68,7 @@ public final class AccountsModule
     }
 
     @Override
-    public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
+    public void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {
         new CaseCloser(connection, ended).close();
     }
 

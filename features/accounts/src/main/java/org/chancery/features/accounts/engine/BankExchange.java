@@ -13,17 +13,16 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 import org.chancery.audit.FinalityProver;
 import org.chancery.audit.attestation.FinalityProof;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.RecordId;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.PaymentService.BankProblem;
@@ -121,7 +120,7 @@ final class BankExchange {
                 || context.shard()
                         .disclosures()
                         .disclose(session -> context.transactions()
-                                .run(connection -> new CaseRepository(connection).findByNumber(row.caseNumber()))
+                                .run(connection -> EngineTransaction.of(connection).cases().findByNumber(row.caseNumber()))
                                 .map(found -> DataRequest.ofCase(
                                         new DataRequest.Reader("", "bank"),
                                         Channel.BANK,
@@ -180,12 +179,12 @@ final class BankExchange {
 
     private Optional<FinalityProof> prove(FinalityProver prover, Row order) {
         return context.transactions().run(connection -> {
-            String root = new CaseRepository(connection)
+            String root = EngineTransaction.of(connection).cases()
                     .findByNumber(order.caseNumber())
                     .orElseThrow()
                     .rootId();
             return prover.prove(
-                    new CaseLeafRepository(connection).pseudonym(root).orElseThrow(),
+                    EngineTransaction.of(connection).leaves().pseudonym(root).orElseThrow(),
                     DefaultBookService.findLeavesUntil(
                             connection, context.ledger(), order.caseNumber(), "payment", order.id()));
         });

@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.model.DeploymentExtension.Pack;
-import org.chancery.engine.model.DeploymentExtension.Task;
-import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.model.DeploymentExtension.Pack;
+import org.chancery.engine.spi.model.DeploymentExtension.Task;
+import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.bank.BankParty;
 import org.chancery.features.accounts.engine.BookRepository.Declared;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** Checks a pack's books and money tasks, and stores the books. */
 final class BookDeployer {
@@ -184,7 +184,7 @@ final class BookDeployer {
             CaseEventRecorder.annotate(
                     connection,
                     new BusinessTransition(
-                                    "book-declared", ClockUtil.getCurrentTime().toInstant())
+                                    "book-declared", EngineTransaction.now())
                             .with("book", next.book().name())
                             .with("text", next.file())
                             .with("processes", next.processes()));

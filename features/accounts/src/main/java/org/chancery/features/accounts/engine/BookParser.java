@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.json.DeclarationNode;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.json.DeclarationNode;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.bank.BankParty;
 

@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.accounts.Book;
 
 /** Accesses the deployed books and their locks. */

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Transfer;
 import org.chancery.features.accounts.TransferListener;
 import org.chancery.features.accounts.engine.BalanceRepository.Balance;
 import org.chancery.features.accounts.engine.BookRepository.Declared;
-import org.operaton.bpm.engine.OptimisticLockingException;
 
 /**
  * Applies movements to one book within a transaction, and enforces its limits. It writes nothing before {@link #save},
@@ -65,7 +65,7 @@ final class Bookkeeper {
                 book.name(),
                 limited.isEmpty() ? List.of(caseNumber.orElse(Book.BANK)) : limited); // excludes deployments
         if (!books.find(book.name()).equals(Optional.of(declared))) {
-            throw new EngineException.NotCurrent(new OptimisticLockingException("the book has changed"));
+            throw new EngineException.NotCurrent(EngineTransaction.conflict("the book has changed"));
         }
     }
 

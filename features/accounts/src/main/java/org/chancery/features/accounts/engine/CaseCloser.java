@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Transfer;
 import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.engine.BookRepository.Declared;
 import org.chancery.features.accounts.engine.StepRepository.Step;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** Leaves no money behind when a case ends: voids its open reservations, and moves what its own accounts hold to suspense. */
 record CaseCloser(Connection connection, CaseEntity ended) {
@@ -51,7 +51,7 @@ record CaseCloser(Connection connection, CaseEntity ended) {
             keeper.release(step.movement());
             record("reservation-lapsed", book, Map.of("step", step.name()));
         }
-        Instant now = ClockUtil.getCurrentTime().toInstant();
+        Instant now = EngineTransaction.now();
         for (String account : own) {
             long left = keeper.balance(account).available();
             if (left > 0) {

@@ -15,16 +15,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.RecordId;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.gate.ParsedRecord;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.engine.BookRepository.Declared;
@@ -132,7 +132,7 @@ record DefaultBookService(ModuleContext context) implements BookService {
     /** Returns the case's records up to the last one with an event that has this member. */
     static List<Long> findLeavesUntil(
             Connection connection, Ledger ledger, String caseNumber, String member, String value) {
-        return new CaseLeafRepository(connection)
+        return EngineTransaction.of(connection).leaves()
                 .findByCase(caseNumber).reversed().stream()
                         .dropWhile(leaf -> new ParsedRecord(ledger.leaf(leaf))
                                 .transitions().stream()

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.AlreadyDone;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.authorization.CaseAccessPolicy;
-import org.chancery.engine.cases.PublicReasonValidator;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PartyRepository;
-import org.chancery.engine.template.WaitingStep;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.AlreadyDone;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseStore;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.PartyStore;
+import org.chancery.engine.spi.cases.WaitingStep;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.privacy.PublicReasonFormat;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.bank.Bank;
@@ -32,27 +32,24 @@ record DefaultPaymentService(ModuleContext context, BankExchange exchange) imple
     @Override
     public List<Payment> list(Actor actor, String caseNumber) {
         return context.transactions().run(connection -> {
-            CaseRepository cases = new CaseRepository(connection);
+            CaseStore cases = EngineTransaction.of(connection).cases();
             List<Row> rows = new PaymentRepository(connection).findByCase(caseNumber);
             if (rows.isEmpty()) {
                 return List.of();
             }
             CaseEntity caseEntity = cases.findByNumber(caseNumber).orElseThrow();
-            boolean visible = new CaseAccessPolicy(
-                            context.engine().getTaskService(), context.models().files())
-                    .visibility(actor, caseEntity, cases)
-                    .isPresent();
+            boolean visible = context.runtime().isVisible(connection, actor, caseEntity);
             return toPayments(
                     connection,
                     rows.stream()
                             .filter(row -> visible
-                                    && !asksAnotherParty(new PartyRepository(connection), caseEntity, actor, row))
+                                    && !asksAnotherParty(EngineTransaction.of(connection).parties(), caseEntity, actor, row))
                             .toList());
         });
     }
 
     /** A payer who has not joined the case cannot see the request, so the others get it to pass on. */
-    private static boolean asksAnotherParty(PartyRepository parties, CaseEntity caseEntity, Actor actor, Row row) {
+    private static boolean asksAnotherParty(PartyStore parties, CaseEntity caseEntity, Actor actor, Row row) {
         if (row.state() != State.REQUESTED
                 || parties.findSubjectId(caseEntity, actor.personId()).isEmpty()) {
             return false;
@@ -151,8 +148,8 @@ record DefaultPaymentService(ModuleContext context, BankExchange exchange) imple
     }
 
     private static boolean isOwnCase(Connection connection, Actor actor, Row request) {
-        return new PartyRepository(connection)
-                .findParticipants(new CaseRepository(connection)
+        return EngineTransaction.of(connection).parties()
+                .findParticipants(EngineTransaction.of(connection).cases()
                         .findByNumber(request.caseNumber())
                         .orElseThrow())
                 .contains(actor.personId());
@@ -160,7 +157,7 @@ record DefaultPaymentService(ModuleContext context, BankExchange exchange) imple
 
     @Override
     public void close(Actor actor, String book, String mismatch, String reason) {
-        String valid = PublicReasonValidator.validateFormat(reason);
+        String valid = PublicReasonFormat.validate(reason);
         resolve(actor, book, mismatch, (reconciler, entry) -> reconciler.close(entry, valid));
     }
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
-import org.chancery.engine.scenario.ScenarioActors;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Posting;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** Imports a pack's demo file {@code BOOK.book.csv}, with the columns id, daysAgo, from, to, amount, purpose and reference. */
 record DemoTransferLoader(BookService books) {
@@ -25,7 +25,7 @@ record DemoTransferLoader(BookService books) {
     void load(String file, String csv) {
         Book book = books.get(AccountSentences.AUDITOR, file.substring(0, file.length() - SUFFIX.length()))
                 .book();
-        Instant now = ClockUtil.getCurrentTime().toInstant();
+        Instant now = EngineTransaction.now();
         try (CSVParser rows = CSVFormat.DEFAULT.builder().setHeader().get().parse(new StringReader(csv))) {
             List<Posting> postings = rows.stream()
                     .map(row -> new Posting(

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.features.accounts.Book;
 
 /**

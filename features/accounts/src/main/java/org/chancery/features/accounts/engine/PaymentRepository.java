@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.PaymentService.Kind;
 import org.chancery.features.accounts.PaymentService.State;

@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 
 /** Accesses what the steps of one open case have last reserved, posted or received, for later steps that refer to it. */
 record StepRepository(Connection connection, String caseNumber) {

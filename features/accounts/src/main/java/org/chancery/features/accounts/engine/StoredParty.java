@@ -5,11 +5,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.documents.JointKey;
-import org.chancery.engine.documents.PersonalValueSession;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.accounts.bank.BankParty;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -38,9 +38,7 @@ record StoredParty(BankParty party, String salt) {
         if (subjects.isEmpty()) {
             return JsonCodec.write(this);
         }
-        PersonalValue.Encrypted encrypted = PersonalValue.Store.current()
-                .orElseThrow()
-                .encrypt(new PersonalValue(List.of(party.name(), party.number(), salt), subjects, Set.of()));
+        PersonalValue.Encrypted encrypted = EngineTransaction.encrypt(new PersonalValue(List.of(party.name(), party.number(), salt), subjects, Set.of()));
         return encrypted.commitment() + " " + Base64.getEncoder().encodeToString(encrypted.ciphertext());
     }
 
@@ -51,8 +49,7 @@ record StoredParty(BankParty party, String salt) {
         }
         return Optional.of(stored.split(" "))
                 .filter(parts -> parts.length == 2)
-                .flatMap(parts -> PersonalValueSession.open(
-                        keys, new PersonalValue.Encrypted(Base64.getDecoder().decode(parts[1]), parts[0])))
+                .flatMap(parts -> new PersonalValue.Encrypted(Base64.getDecoder().decode(parts[1]), parts[0]).decrypt(keys))
                 .map(decrypted -> (List<?>) decrypted.value())
                 .map(values -> new StoredParty(
                         new BankParty((String) values.get(0), (String) values.get(1)), (String) values.get(2)));

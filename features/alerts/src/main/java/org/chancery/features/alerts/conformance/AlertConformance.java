@@ -1,7 +1,7 @@
 package org.chancery.features.alerts.conformance;
 
 import java.util.Set;
-import org.chancery.engine.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
 
 /** Declares the events of alerts to the conformance checker. */
 public final class AlertConformance implements ConformanceExtension {

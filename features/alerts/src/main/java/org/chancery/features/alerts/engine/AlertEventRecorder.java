@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.EngineModules;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.alerts.AlertService.Breach;
 import org.chancery.features.alerts.AlertSource;
 import org.chancery.features.alerts.Audience;
@@ -78,7 +78,7 @@ record AlertEventRecorder(Connection connection, Optional<Actor> actor, String a
             return;
         }
         String number = source.openCase(request);
-        String root = new CaseRepository(connection)
+        String root = EngineTransaction.of(connection).cases()
                 .findByNumber(number)
                 .orElseThrow()
                 .rootId();

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Breach;
 import org.chancery.features.alerts.AlertService.State;
@@ -101,7 +101,7 @@ public record AlertRepository(Connection connection) {
                                 row.getLong(4),
                                 row.getLong(5)))
                 .stream()
-                .filter(link -> new CaseRepository(connection)
+                .filter(link -> EngineTransaction.of(connection).cases()
                         .findSummary(link.caseNumber())
                         .filter(ended -> link.evidenceAt()
                                 <= (link.automatic() ? ended.startedAt().toEpochMilli() : link.linkedAt()))
@@ -245,7 +245,7 @@ public record AlertRepository(Connection connection) {
 
     private Map<String, Instant> readCaseEndTimes(long until, String where, Object[] values) {
         return Jdbc.strings(connection, "select distinct s.DETAIL_" + CASE_STEPS + " where " + where, values).stream()
-                .flatMap(number -> new CaseRepository(connection).findSummary(number).stream())
+                .flatMap(number -> EngineTransaction.of(connection).cases().findSummary(number).stream())
                 .filter(file -> file.endedAt()
                         .filter(end -> end.toEpochMilli() <= until)
                         .isPresent())

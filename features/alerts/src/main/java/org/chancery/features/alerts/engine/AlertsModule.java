@@ -2,8 +2,8 @@ package org.chancery.features.alerts.engine;
 
 import java.util.List;
 import java.util.Set;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertWriter;
 import org.chancery.features.alerts.OnCallService;

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.AlreadyDone;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.cases.PublicReasonValidator;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.organisation.StaffRepository;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.AlreadyDone;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.privacy.PublicReasonFormat;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertWriter;
 import org.chancery.features.alerts.Audience;
@@ -181,7 +181,7 @@ final class DefaultAlertService implements AlertService {
 
     @Override
     public void dismiss(Actor clerk, String id, String reason) {
-        String validReason = PublicReasonValidator.validateFormat(reason);
+        String validReason = PublicReasonFormat.validate(reason);
         updateActive(clerk, id, (recorder, history) -> {
             if (history.audience().equals(Audience.CITY)) {
                 throw new NotPermitted("alert.twin-only", Map.of());
@@ -232,8 +232,7 @@ final class DefaultAlertService implements AlertService {
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
             if (!person.equals(operator.personId())
-                    && new StaffRepository(recorder.connection())
-                            .find(person)
+                    && EngineTransaction.of(recorder.connection()).findStaff(person)
                             .filter(member -> history.audience().includes(member.account()))
                             .isEmpty()) {
                 throw new InvalidInput("person", "alert.no-operator", Map.of());
@@ -249,12 +248,12 @@ final class DefaultAlertService implements AlertService {
     }
 
     private String validateOptionalReason(String reason) {
-        return reason.isBlank() ? "" : PublicReasonValidator.validateFormat(reason);
+        return reason.isBlank() ? "" : PublicReasonFormat.validate(reason);
     }
 
     @Override
     public void escalate(Actor operator, String id, String reason) {
-        String validReason = PublicReasonValidator.validateFormat(reason);
+        String validReason = PublicReasonFormat.validate(reason);
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
             recorder.write(AlertEventType.ESCALATED, validReason);
@@ -276,7 +275,7 @@ final class DefaultAlertService implements AlertService {
 
     @Override
     public void silence(Actor operator, String id, Instant until, String reason) {
-        String validReason = PublicReasonValidator.validateFormat(reason);
+        String validReason = PublicReasonFormat.validate(reason);
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
             if (!history.audience().equals(Audience.CITY)) {
@@ -296,7 +295,7 @@ final class DefaultAlertService implements AlertService {
     @Override
     public String openCase(Actor operator, String id, String reason) {
         boolean automatic = operator.equals(Actor.TWIN);
-        String validReason = automatic ? "" : PublicReasonValidator.validateFormat(reason);
+        String validReason = automatic ? "" : PublicReasonFormat.validate(reason);
         return update(operator, id, (recorder, history) -> {
             boolean canReopen = history.nextCase()
                     .filter(from -> !automatic || !recorder.now().isBefore(from))

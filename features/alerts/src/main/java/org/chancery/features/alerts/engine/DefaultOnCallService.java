@@ -16,12 +16,12 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.organisation.StaffRepository;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.Audience;
 import org.chancery.features.alerts.OnCallService;
@@ -82,8 +82,7 @@ final class DefaultOnCallService implements OnCallService {
     }
 
     private void validate(Connection connection, Shift shift) {
-        if (new StaffRepository(connection)
-                .find(shift.person())
+        if (EngineTransaction.of(connection).findStaff(shift.person())
                 .filter(member -> Audience.CITY.includes(member.account()))
                 .isEmpty()) {
             throw new InvalidInput("person", "on-call.no-operator", Map.of());

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.alerts.OnCallService.Delivery;
 import org.chancery.features.alerts.OnCallService.Level;
 import org.chancery.features.alerts.OnCallService.NoticeKey;

@@ -2,8 +2,8 @@ package org.chancery.features.attestations.conformance;
 
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.conformance.ConformanceExtension;
-import org.chancery.engine.conformance.ModuleChecker;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ModuleChecker;
 
 /** Connects signatures and endorsements to the conformance checker. */
 public final class AttestationConformance implements ConformanceExtension {

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.features.attestations.token.TrustedIssuer;
 
 /** A witness's copy of the trust register, from the entries that records publish. */

@@ -11,7 +11,7 @@ import org.chancery.console.security.PasskeyService;
 import org.chancery.console.security.SecurityConfiguration;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;

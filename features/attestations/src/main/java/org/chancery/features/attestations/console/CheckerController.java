@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.chancery.console.portal.PortalModule;
 import org.chancery.console.portal.PortalRenderer;
 import org.chancery.console.security.ContentSecurityPolicyFilter;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.TrustedIssuer;

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.attestations.EndorsementService;
 
 /** Shows which peers have endorsed a case that waits for them. If the applicant must ask them, the model's text {@code endorsing.STEP} says how. */

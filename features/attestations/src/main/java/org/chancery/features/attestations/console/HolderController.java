@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.api.LogKeyFile;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.dossier.AsicContainer;
 import org.springframework.http.ContentDisposition;

@@ -15,7 +15,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.chancery.console.portal.PortalRenderer;
 import org.chancery.console.shell.DownloadResponses;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.EndorsementService;
 import org.chancery.features.attestations.PresentationService;

@@ -25,7 +25,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.token.TrustedIssuer;
 

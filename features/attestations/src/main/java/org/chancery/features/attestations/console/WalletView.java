@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.features.registers.IssuedDocumentService;

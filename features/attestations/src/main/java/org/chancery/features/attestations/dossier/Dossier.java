@@ -1,6 +1,6 @@
 package org.chancery.features.attestations.dossier;
 
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.features.attestations.pki.PasskeySignature;
 
 /** The paths in a case's dossier. {@code docs/reference/dossiers.md} describes the files. */

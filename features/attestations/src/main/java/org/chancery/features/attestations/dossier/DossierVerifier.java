@@ -19,9 +19,9 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.cert.X509CertificateHolder;
-import org.chancery.engine.conformance.LedgerConformance;
-import org.chancery.engine.conformance.ModuleChecker;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.conformance.ModuleChecker;
+import org.chancery.engine.spi.conformance.RecordEventReader;
 import org.chancery.features.attestations.pki.CadesSignature;
 import org.chancery.features.attestations.pki.Signer;
 import org.chancery.features.attestations.pki.TimeStamp;
@@ -110,7 +110,7 @@ public record DossierVerifier(List<X509CertificateHolder> authorities, WitnessPo
                 .toList()) {
             if (receipts.verify(files.get(path)) instanceof ReceiptVerdict.Valid valid) {
                 events.addAll(
-                        LedgerConformance.eventsIn(valid.index(), valid.record().getBytes(StandardCharsets.UTF_8)));
+                        RecordEventReader.INSTANCE.read(valid.index(), valid.record().getBytes(StandardCharsets.UTF_8)));
             } else {
                 findings.add(new Finding(path, Problem.RECEIPT));
             }

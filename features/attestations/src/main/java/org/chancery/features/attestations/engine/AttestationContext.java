@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.chancery.engine.Actor;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.PartyRepository;
-import org.chancery.engine.persistence.RequestBatcher;
-import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.shard.LocalShard;
+import org.chancery.engine.spi.sql.RequestBatcher;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.registers.IssuedDocumentService;
@@ -25,15 +25,15 @@ import org.chancery.features.registers.IssuedDocumentService;
 /** What the services of one shard share. Keys and registers are those of this node's replica of the main shard. */
 record AttestationContext(ModuleContext module) {
 
-    static <T> T mainService(ShardContext shard, Class<T> type) {
-        return shard.replicas().main().services().service(type);
+    static <T> T mainService(LocalShard shard, Class<T> type) {
+        return shard.main().services().service(type);
     }
 
     /** Returns the person who is the case's applicant, or its party of this name. */
     static Optional<String> findParticipant(Connection connection, CaseEntity caseEntity, String name) {
         return name.equals(SignatureService.APPLICANT)
                 ? Optional.of(caseEntity.applicant())
-                : Optional.ofNullable(new PartyRepository(connection)
+                : Optional.ofNullable(EngineTransaction.of(connection).parties()
                         .findJoined(caseEntity.number())
                         .get(name));
     }

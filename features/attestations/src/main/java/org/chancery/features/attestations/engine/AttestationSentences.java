@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.scenario.ScenarioActors;
-import org.chancery.engine.scenario.ScenarioAssertion;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.scenario.ScenarioScript.Line;
-import org.chancery.engine.scenario.ScenarioValueCodec;
-import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.scenario.ScenarioActors;
+import org.chancery.engine.spi.scenario.ScenarioAssertion;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.scenario.ScenarioLine;
+import org.chancery.engine.spi.scenario.ScenarioValueCodec;
+import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.EndorsementService;
 import org.chancery.features.attestations.PresentationService;
@@ -40,52 +40,52 @@ final class AttestationSentences {
             action(
                     "the status list of <issuer> is <condition>",
                     "签发方 <签发方> 的状态列表是 <状况>",
-                    (line, driver) -> service(driver, SimulatedIssuerService.class)
+                    (line, scenario) -> service(scenario, SimulatedIssuerService.class)
                             .setCondition(
                                     line.argument(0), line.enumArgument(1, SimulatedIssuerService.Condition.class))),
             action(
                     "the applicant presents <type> from <issuer>|the applicant presents <type> from <issuer> and is refused as <reason>",
                     "申请人出示 <类型> 签发方 <签发方>|申请人出示 <类型> 签发方 <签发方> 因 <原因> 被拒",
-                    (line, driver) -> expect(
+                    (line, scenario) -> expect(
                             line.argument(2),
                             () -> present(
-                                    driver, driver.applicant(), line.argument(0), line.argument(1), line.values()))),
+                                    scenario, scenario.applicant(), line.argument(0), line.argument(1), line.values()))),
             action(
                     "<group> presents <type> from <issuer>",
                     "<部门> 出示 <类型> 签发方 <签发方>",
-                    (line, driver) -> present(
-                            driver,
-                            driver.environment().actors().apply(line.argument(0)),
+                    (line, scenario) -> present(
+                            scenario,
+                            scenario.actor(line.argument(0)),
                             line.argument(1),
                             line.argument(2),
                             line.values())),
             action(
                     "the applicant signs <document>|the applicant signs <document> and is refused as <reason>",
                     "申请人签署 <文书>|申请人签署 <文书> 因 <原因> 被拒",
-                    (line, driver) ->
-                            expect(line.argument(1), () -> sign(driver, driver.applicant(), line.argument(0), line))),
+                    (line, scenario) ->
+                            expect(line.argument(1), () -> sign(scenario, scenario.applicant(), line.argument(0), line))),
             action(
                     "party <party> signs <document>",
                     "当事人 <当事人> 签署 <文书>",
-                    (line, driver) -> sign(
-                            driver,
-                            driver.environment().actors().apply(ScenarioActors.PARTY + line.argument(0)),
+                    (line, scenario) -> sign(
+                            scenario,
+                            scenario.actor(ScenarioActors.PARTY + line.argument(0)),
                             line.argument(1),
                             line)),
             action(
                     "issuer <issuer> endorses the case|issuer <issuer> endorses the case and is refused as <reason>",
                     "签发方 <签发方> 为办件背书|签发方 <签发方> 为办件背书 因 <原因> 被拒",
-                    (line, driver) -> expect(line.argument(1), () -> endorse(driver, line.argument(0)))));
+                    (line, scenario) -> expect(line.argument(1), () -> endorse(scenario, line.argument(0)))));
 
     private AttestationSentences() {}
 
-    private static Sentence action(String english, String chinese, BiConsumer<Line, ScenarioDriver> step) {
+    private static Sentence action(String english, String chinese, BiConsumer<ScenarioLine, ScenarioContext> step) {
         return new Sentence(
-                new SentenceWording(english, chinese), true, (line, run) -> step.accept(line, run.driver()));
+                new SentenceWording(english, chinese), true, step);
     }
 
-    private static <T> T service(ScenarioDriver driver, Class<T> type) {
-        return driver.environment().service(type);
+    private static <T> T service(ScenarioContext scenario, Class<T> type) {
+        return scenario.service(type);
     }
 
     /** @param reason the last part of an error code; empty if the action must succeed */
@@ -103,9 +103,9 @@ final class AttestationSentences {
     }
 
     /** Loads the issuer into the trust register with its simulated address and key, and the line's other values. */
-    private static void trust(Line line, ScenarioDriver driver) {
+    private static void trust(ScenarioLine line, ScenarioContext scenario) {
         String name = line.argument(0);
-        service(driver, SimulatedIssuerService.class)
+        service(scenario, SimulatedIssuerService.class)
                 .setCondition(name, SimulatedIssuerService.Condition.WORKING); // fails outside a sandbox
         Map<String, String> cells = new HashMap<>(Map.of(
                 "issuerName",
@@ -119,25 +119,25 @@ final class AttestationSentences {
                         "keys",
                         List.of(Jwt.publicKey(SimulatedIssuers.keyOf(name)).toJSONObject())))));
         line.values().keySet().forEach(field -> cells.put(field, line.textValue(field)));
-        RegisterSentences.load(driver.environment(), TrustedIssuer.REGISTER, cells);
+        RegisterSentences.load(scenario, TrustedIssuer.REGISTER, cells);
     }
 
     /** With the issuer {@code self}, the user collects their newest document of the type, and presents all of it. */
     private static void present(
-            ScenarioDriver driver, Actor user, String type, String issuer, Map<String, Object> values) {
+            ScenarioContext scenario, Actor user, String type, String issuer, Map<String, Object> values) {
         SimulatedDevice wallet = new SimulatedDevice(user.personId());
-        Instant now = driver.environment().clock().instant();
+        Instant now = scenario.clock().instant();
         String credential;
         List<String> claims;
         if (issuer.equals(TrustedIssuer.SELF)) {
-            IssuedDocumentService documents = service(driver, IssuedDocumentService.class);
+            IssuedDocumentService documents = service(scenario, IssuedDocumentService.class);
             String code = documents.listOwn(user, 0, 100).stream()
                     .map(IssuedDocumentService.OwnDocument::document)
                     .filter(document -> document.type().equals(type))
                     .min(Comparator.comparing(IssuedDocumentService.IssuedDocument::validity))
                     .orElseThrow(() -> new EngineException.NotFound("document", type))
                     .code();
-            CredentialService credentials = service(driver, CredentialService.class);
+            CredentialService credentials = service(scenario, CredentialService.class);
             credential = wallet.collect(credentials, credentials.offer(user, code), now);
             claims = documents.get(user, code).fields().stream()
                     .map(IssuedDocumentService.Field::key)
@@ -154,19 +154,19 @@ final class AttestationSentences {
                     .sign(SimulatedIssuers.keyOf(issuer), wallet.publicKey(), now);
             claims = List.copyOf(values.keySet());
         }
-        PresentationService presentations = service(driver, PresentationService.class);
+        PresentationService presentations = service(scenario, PresentationService.class);
         PresentationService.Request request = presentations.request(user, type, claims);
         presentations.accept(request.state(), wallet.present(credential, request.clientId(), request.nonce(), now));
     }
 
     /** The values {@code passkey}, any name, and {@code synced} describe the key. */
-    private static void sign(ScenarioDriver driver, Actor signer, String document, Line line) {
-        SignatureService signatures = service(driver, SignatureService.class);
-        String caseNumber = driver.currentCase().number();
+    private static void sign(ScenarioContext scenario, Actor signer, String document, ScenarioLine line) {
+        SignatureService signatures = service(scenario, SignatureService.class);
+        String caseNumber = scenario.caseNumber();
         int number = signatures.list(signer, caseNumber).reversed().stream()
                 .filter(summary -> summary.name().equals(document))
                 .findFirst()
-                .orElseThrow(() -> driver.notOpen(document))
+                .orElseThrow(() -> scenario.notOpen(document))
                 .number();
         signatures.sign(
                 signer,
@@ -178,19 +178,19 @@ final class AttestationSentences {
                                 line.textValue("synced").equals("true")));
     }
 
-    private static void endorse(ScenarioDriver driver, String issuer) {
-        EndorsementService endorsements = service(driver, EndorsementService.class);
+    private static void endorse(ScenarioContext scenario, String issuer) {
+        EndorsementService endorsements = service(scenario, EndorsementService.class);
         Actor auditor = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
         EndorsementService.Progress step = endorsements
-                .list(auditor, driver.currentCase().number())
+                .list(auditor, scenario.caseNumber())
                 .stream()
                 .findFirst()
-                .orElseThrow(() -> driver.notOpen(AwaitEndorsementTask.TEMPLATE.name()));
+                .orElseThrow(() -> scenario.notOpen(AwaitEndorsementTask.TEMPLATE.name()));
         endorsements.add(Endorsement.sign(
                 SimulatedIssuers.keyOf(issuer),
                 SimulatedIssuers.urlOf(issuer),
                 step.purpose(),
                 step.commitment(),
-                driver.environment().clock().instant()));
+                scenario.clock().instant()));
     }
 }

@@ -8,20 +8,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.form.LookupExtension;
-import org.chancery.engine.model.DeploymentExtension;
-import org.chancery.engine.model.DeploymentExtension.Pack;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseExtension;
-import org.chancery.engine.persistence.CaseTable;
-import org.chancery.engine.scenario.ScenarioExtension;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateExtension;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.spi.cases.CaseTable;
+import org.chancery.engine.spi.form.LookupExtension;
+import org.chancery.engine.spi.model.DeploymentExtension;
+import org.chancery.engine.spi.model.DeploymentExtension.Pack;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.scenario.ScenarioExtension;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateExtension;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.EndorsementService;
 import org.chancery.features.attestations.OfficeService;
@@ -29,8 +29,6 @@ import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.conformance.AttestationConformance;
 import org.chancery.features.attestations.token.TrustedIssuer;
-import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
-import org.operaton.bpm.engine.task.Task;
 
 /** Connects credentials, signatures and endorsements to the engine. */
 public final class AttestationsModule
@@ -124,7 +122,7 @@ public final class AttestationsModule
     }
 
     @Override
-    public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
+    public void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {
         new PendingStepRepository(connection).deleteByCase(ended.number());
         PresentationRepository.release(connection, ended.number());
     }

@@ -3,12 +3,12 @@ package org.chancery.features.attestations.engine;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.chancery.engine.TemplateDescriptor;
-import org.chancery.engine.TemplateDescriptor.Property;
-import org.chancery.engine.cases.ServiceTaskContext;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TemplateTask;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.attestations.EndorsementService;
 import org.chancery.features.attestations.token.TrustedIssuer;
 

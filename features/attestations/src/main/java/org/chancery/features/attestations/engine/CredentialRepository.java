@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.attestations.engine.CredentialWriteService.Place;
 import org.chancery.features.attestations.engine.CredentialWriteService.Reservation;
 import org.chancery.features.attestations.token.StatusList;

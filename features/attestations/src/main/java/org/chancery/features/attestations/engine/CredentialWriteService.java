@@ -1,10 +1,10 @@
 package org.chancery.features.attestations.engine;
 
-import static org.chancery.engine.Permission.Check.NODE;
+import static org.chancery.engine.api.Permission.Check.NODE;
 
 import java.util.List;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /**
  * Writes the rows of many wallets' requests in one record. Each request has an {@code attempt}, by which a repeated call

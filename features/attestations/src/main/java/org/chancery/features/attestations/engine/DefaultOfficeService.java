@@ -2,8 +2,8 @@ package org.chancery.features.attestations.engine;
 
 import java.time.Clock;
 import java.util.List;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.pki.BuiltInSeals;
 import org.chancery.features.attestations.pki.SealStore;

@@ -12,13 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.engine.PreparedDocumentRepository.Document;
 import org.chancery.features.attestations.engine.PreparedDocumentRepository.Signed;
@@ -47,10 +46,10 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
     private View view(Connection connection, Actor actor, String caseNumber) {
         context.module().cases().summary(actor, caseNumber);
         CaseEntity caseEntity =
-                new CaseRepository(connection).findByNumber(caseNumber).orElseThrow();
+                EngineTransaction.of(connection).cases().findByNumber(caseNumber).orElseThrow();
         Optional<String> party = caseEntity.applicant().equals(actor.personId())
                 ? Optional.of(APPLICANT)
-                : new PartyRepository(connection).findName(caseNumber, actor.personId());
+                : EngineTransaction.of(connection).parties().findName(caseNumber, actor.personId());
         PreparedDocumentRepository repository =
                 new PreparedDocumentRepository(connection, context.module().keys(), caseNumber);
         return new View(
@@ -146,14 +145,14 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
         }
         TimeStamp stamp = context.office().timeStamps().stamp(signature.signature());
         context.module().transactions().executeWithRetry(actor, connection -> {
-            new CaseRepository(connection).lock(caseNumber);
+            EngineTransaction.of(connection).cases().lock(caseNumber);
             View view = requireSignable(connection, actor, caseNumber, number);
             if (!context.registers().findKey(signature.keyId()).allows(stamp.time())) {
                 throw new EngineException.NotPermitted("signature.blocked", Map.of());
             }
             PreparedDocumentRepository.Details details = view.get(number).details();
             Set<String> subjects = new HashSet<>(details.subjects());
-            subjects.add(new PartyRepository(connection)
+            subjects.add(EngineTransaction.of(connection).parties()
                     .findSubjectId(view.caseEntity(), actor.personId())
                     .orElseThrow());
             String signer = view.party().orElseThrow();

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Optional;
-import org.chancery.engine.documents.JointKey;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
+import org.chancery.engine.spi.privacy.JointKey;
 import org.chancery.ledger.SubjectKeyStore;
 
 /** Encrypts a value as JSON, so that erasing any of its subjects destroys it. */

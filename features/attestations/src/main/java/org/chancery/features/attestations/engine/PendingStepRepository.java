@@ -3,9 +3,9 @@ package org.chancery.features.attestations.engine;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.template.WaitingStep;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.WaitingStep;
+import org.chancery.engine.spi.sql.Jdbc;
 
 /** Accesses {@code CH_ATTESTATION_STEP} within one transaction. The row of a cancelled step stays until its case ends. */
 record PendingStepRepository(Connection connection) {

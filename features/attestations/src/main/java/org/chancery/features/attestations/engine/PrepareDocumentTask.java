@@ -10,18 +10,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.TemplateDescriptor;
-import org.chancery.engine.TemplateDescriptor.Property;
-import org.chancery.engine.cases.ServiceTaskContext;
-import org.chancery.engine.documents.DocumentContentReader;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.shard.ShardReplica;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TemplateTask;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.privacy.PersonalValue;
+import org.chancery.engine.spi.shard.ShardReader;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.ledger.Sha256;
@@ -64,7 +63,7 @@ record PrepareDocumentTask(
     @Override
     public void run(Context handlerContext) {
         ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
-        ShardReplica replica = context.shard().replica();
+        ShardReader replica = context.shard().replica();
         List<Map<String, String>> texts = LANGUAGES.stream()
                 .map(language -> replica.models().texts(context.definitionId(), language))
                 .toList();
@@ -84,9 +83,7 @@ record PrepareDocumentTask(
             lines.add(translate(texts, "field." + field, field) + ": " + format(texts, field, value));
         }
         if (attachedBy.isPresent()) {
-            DocumentContentReader.Attachment file = new DocumentContentReader(
-                            context.keys(), replica.ledger(), replica.privatePartReader())
-                    .findNewest(context.connection(), context.caseNumber(), attachedBy)
+            ServiceTaskContext.Attachment file = context.findNewestDocument(attachedBy)
                     .orElseThrow(() ->
                             context.error("missing", new EngineException.NotPermitted("document.missing", Map.of())));
             personal.put("#document", file.subjects());

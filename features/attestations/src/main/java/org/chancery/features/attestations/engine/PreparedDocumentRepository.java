@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.attestations.pki.PasskeySignature;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -65,7 +65,7 @@ record PreparedDocumentRepository(Connection connection, SubjectKeyStore keys, S
     }
 
     List<Document> findAll() {
-        new CaseRepository(connection).findByNumber(caseNumber); // it may be archived
+        EngineTransaction.of(connection).cases().findByNumber(caseNumber); // it may be archived
         return Jdbc.query(
                 connection,
                 "select NUMBER_, DETAILS_ from CH_PREPARED_DOCUMENT where CASE_ = ? order by NUMBER_",

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.attestations.engine.CredentialWriteService.NewPresentation;
 import org.chancery.features.attestations.token.CredentialVerifier.Presentation;
 import org.chancery.features.attestations.token.Refusal;

@@ -1,6 +1,6 @@
 package org.chancery.features.attestations.engine;
 
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 
 /** Controls the other issuers of a scenario. Only a sandbox has it. */
 public interface SimulatedIssuerService {

@@ -1,7 +1,7 @@
 package org.chancery.features.attestations.engine;
 
 import java.time.Instant;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 
 /** Gives steps the present status of a credential, without calling its issuer. */
 public interface StoredCredentialService {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.gate.OfficeZone;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.shard.LocalShard;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.features.registers.RegisterDeclaration;
@@ -21,7 +21,7 @@ import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Entry;
 
 /** Reads the open registers that say whom and which keys to trust. A register that is not deployed counts as empty. */
-record TrustRegisters(ShardContext shard) {
+record TrustRegisters(LocalShard shard) {
 
     private static final String KEYS = "identity-keys";
     private static final String BATCHES = "key-batches";
@@ -101,8 +101,8 @@ record TrustRegisters(ShardContext shard) {
                     case null -> null;
                     case Instant time -> time;
                     case OffsetDateTime time -> time.toInstant();
-                    case LocalDateTime time -> time.atZone(OfficeZone.current()).toInstant();
-                    case LocalDate day -> day.atStartOfDay(OfficeZone.current()).toInstant();
+                    case LocalDateTime time -> time.atZone(EngineTransaction.zone()).toInstant();
+                    case LocalDate day -> day.atStartOfDay(EngineTransaction.zone()).toInstant();
                     default -> Instant.EPOCH; // a register with another type blocks all its signatures
                 });
     }

@@ -6,21 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.TemplateDescriptor;
-import org.chancery.engine.TemplateDescriptor.Property;
-import org.chancery.engine.cases.ServiceTaskContext;
-import org.chancery.engine.expression.StaticType;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PartyRepository;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TemplateTask;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.expression.StaticType;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.privacy.PersonalValue;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.CredentialVerifier;
@@ -89,7 +88,7 @@ record VerifyCredentialTask(
     @Override
     public void run(Context handlerContext) {
         ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
-        CaseEntity caseEntity = new CaseRepository(context.connection())
+        CaseEntity caseEntity = EngineTransaction.of(context.connection()).cases()
                 .findByNumber(context.caseNumber())
                 .orElseThrow();
         Optional<String> person = presenter.equals(USER)
@@ -116,7 +115,7 @@ record VerifyCredentialTask(
         facts.forEach((variable, fact) -> context.setVariable(variable, known.get(fact)));
         claims.forEach((variable, claim) ->
                 context.setVariable(variable, presentation.claims().get(claim)));
-        Set<String> subjects = Set.of(new PartyRepository(context.connection())
+        Set<String> subjects = Set.of(EngineTransaction.of(context.connection()).parties()
                 .findSubjectId(caseEntity, person.get())
                 .orElse(person.get()));
         personalClaims.forEach((variable, claim) -> context.setPersonalVariable(

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bouncycastle.cert.X509CRLHolder;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** The office's keys, by alias. A department's alias is its code, with {@value #SM2_SUFFIX} for an SM2 key. Thread-safe. */
 public interface SealStore {

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Optional;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.json.JsonCodec;
 
 /** Turns short-lived state into tokens that any node can read and nobody else can read or change (AES-GCM). */
 public final class EncryptedTokens {

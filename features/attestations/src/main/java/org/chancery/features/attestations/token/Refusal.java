@@ -2,7 +2,7 @@ package org.chancery.features.attestations.token;
 
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** Why a credential, presentation or endorsement is not accepted. Each has the text {@code refusal.CODE}. */
 public enum Refusal {

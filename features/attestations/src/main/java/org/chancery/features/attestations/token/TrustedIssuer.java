@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 
 /**
  * An entry of the trust register: who may issue and endorse what, and when.

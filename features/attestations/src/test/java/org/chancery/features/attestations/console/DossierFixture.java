@@ -8,7 +8,7 @@ import org.chancery.console.api.LogKeyFile;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.attestations.AttestationNodeFixture;
 import org.chancery.rules.LegalClock;
 

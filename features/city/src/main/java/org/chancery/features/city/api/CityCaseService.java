@@ -1,11 +1,11 @@
 package org.chancery.features.city.api;
 
-import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Actor.Role.DATA_OFFICER;
-import static org.chancery.engine.Permission.Check.NODE;
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.api.Permission.Check.NODE;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.DecisionResult;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.model.DecisionResult;
 
 /** Lets the twin open city cases, evaluate active decisions and execute external tasks. */
 public interface CityCaseService {

@@ -1,8 +1,8 @@
 package org.chancery.features.city.api;
 
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineServices;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.node.EngineServices;
 import org.chancery.features.alerts.AlertService;
 
 /**

@@ -1,9 +1,9 @@
 package org.chancery.features.city.api;
 
-import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
-import static org.chancery.engine.Permission.Check.TWIN;
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.api.Permission.Check.TWIN;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /**
  * Manages the devices that may report readings, and their keys. Each enrolment and revocation is a ledger record (ADR

@@ -1,12 +1,12 @@
 package org.chancery.features.city.api;
 
-import static org.chancery.engine.Permission.Check.TWIN;
+import static org.chancery.engine.api.Permission.Check.TWIN;
 
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Permission;
 
 /**
  * Provides the keys with which the twin encrypts household device readings (ADR 0056). Each <i>tenancy</i> (one

@@ -1,7 +1,7 @@
 package org.chancery.features.city.conformance;
 
 import java.util.Set;
-import org.chancery.engine.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
 
 /** Declares the city's events to the conformance checker. */
 public final class CityConformance implements ConformanceExtension {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.importer.ImportReport.RowProblem;
 import org.chancery.features.city.importer.ImportRows.Row;
 import org.chancery.features.city.twin.CityVocabulary;

@@ -1,7 +1,7 @@
 package org.chancery.features.city.twin;
 
 import java.time.Duration;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /** Sends commands from cases to devices. Thread-safe. */
 public interface DeviceCommandService {

@@ -15,7 +15,7 @@ public interface DeviceUplink extends AutoCloseable {
      * Sends reports and blocks until the broker acknowledges them, which takes longer under backpressure. The embedded
      * broker acknowledges once they are visible in the read model.
      *
-     * @throws org.chancery.engine.EngineException.NoQuorum if no broker accepted them within 30 s; lost reports appear
+     * @throws org.chancery.engine.api.EngineException.NoQuorum if no broker accepted them within 30 s; lost reports appear
      *     as gaps
      */
     void report(List<Report> reports);

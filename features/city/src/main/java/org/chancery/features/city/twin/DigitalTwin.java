@@ -3,8 +3,8 @@ package org.chancery.features.city.twin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
 
 /** The twin's API for users and API clients. Thread-safe; errors are {@link EngineException}s. */
 public interface DigitalTwin {

@@ -1,9 +1,9 @@
 package org.chancery.features.city.twin;
 
 import java.util.Optional;
-import org.chancery.engine.AtMostOnceService;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.AtMostOnceService;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 
 /** Receives device messages over HTTP, on any node. Thread-safe. */
 public interface HttpIngestService extends AtMostOnceService {

@@ -3,7 +3,7 @@ package org.chancery.features.city.twin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 
 /**
  * Settings for receiving device messages.

@@ -3,7 +3,7 @@ package org.chancery.features.city.twin;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 
 /** Receives messages from devices. Thread-safe. */
 public interface IngestService {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 
 /**
  * The NGSI-LD API (ETSI GS CIM 009), modelled on its HTTP binding (clause 6). {@code docs/reference/ngsi-ld.md} lists the
@@ -38,7 +38,7 @@ public interface NgsiService {
      * Returns the last writes to an entity through this API, even if it was deleted. Writes by cases and by the
      * simulation are not included.
      *
-     * @throws org.chancery.engine.EngineException as {@link DigitalTwin#readModel} does
+     * @throws org.chancery.engine.api.EngineException as {@link DigitalTwin#readModel} does
      */
     Authorship authorship(Actor actor, String entity);
 

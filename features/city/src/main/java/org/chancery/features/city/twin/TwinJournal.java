@@ -2,8 +2,8 @@ package org.chancery.features.city.twin;
 
 import java.util.List;
 import java.util.function.Consumer;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.SideLedgerAdminService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.SideLedgerAdminService;
 
 /** The twin's redo log. No change is visible in the twin until a quorum has committed it here. Thread-safe. */
 public interface TwinJournal {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 
 /**
  * The state derived from the {@link TwinJournal} on this node. Thread-safe. While the node rebuilds its history,

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.chancery.console.BrowserRetry;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.api.HouseholdKeyProvider;
 
 /** In-memory household keys, shared by all nodes of a {@link FakeSideLedger}. */

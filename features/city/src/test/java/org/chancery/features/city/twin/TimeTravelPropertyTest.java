@@ -24,7 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.console.ManuallySetClock;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerEntry;
 import org.chancery.testkit.TestSeed;

@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.chancery.console.ManuallySetClock;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerEntry;
 import org.junit.jupiter.api.AfterEach;

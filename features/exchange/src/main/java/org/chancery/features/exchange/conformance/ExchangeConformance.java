@@ -1,7 +1,7 @@
 package org.chancery.features.exchange.conformance;
 
 import java.util.Set;
-import org.chancery.engine.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
 
 /** Declares the events of exchanges and endpoints. What other systems send is a premise for witnesses. */
 public final class ExchangeConformance implements ConformanceExtension {

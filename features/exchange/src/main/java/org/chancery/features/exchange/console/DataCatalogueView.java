@@ -16,7 +16,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.exchange.OfferService;
 import org.chancery.features.exchange.OfferService.CatalogueItem;
 

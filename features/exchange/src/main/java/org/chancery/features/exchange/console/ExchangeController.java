@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DownloadResponses;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.ExchangeAuditService;
 import org.chancery.features.exchange.HttpTransport;

@@ -6,9 +6,9 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.Set;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.ledger.SubjectKeyStore;
 

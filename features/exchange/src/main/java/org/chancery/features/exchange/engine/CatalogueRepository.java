@@ -6,10 +6,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.model.DeploymentExtension;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.model.DeploymentExtension;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.spi.template.TemplateProperties;
 
 /** Accesses {@code CH_EXCHANGE_DECLARATION} within one transaction of the main shard. */
 record CatalogueRepository(Connection connection) {

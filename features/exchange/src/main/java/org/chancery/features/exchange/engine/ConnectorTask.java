@@ -8,26 +8,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.TemplateDescriptor;
-import org.chancery.engine.TemplateDescriptor.Property;
-import org.chancery.engine.cases.ServiceTaskContext;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.expression.StaticType;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.form.FormInputValidator;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TemplateTask;
-import org.chancery.engine.value.CaseValues;
-import org.operaton.bpm.engine.impl.context.Context;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.expression.StaticType;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.form.FormInputValidator;
+import org.chancery.engine.spi.model.DeployedModels;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
+import org.chancery.engine.spi.privacy.PersonalValue;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 
 /**
  * Commits a request with its step. {@link CallDispatcher} sends it and ends the step.
@@ -70,8 +69,8 @@ record ConnectorTask(
             true);
 
     /** Returns the connector as it was deployed with the process, so a release does not change a running case. */
-    Connector findConnector(DefaultModelService models, String definitionId) {
-        return Connector.parse(models.files()
+    Connector findConnector(DeployedModels models, String definitionId) {
+        return Connector.parse(models
                 .findFile(definitionId, connector + Connector.SUFFIX)
                 .orElseThrow());
     }
@@ -82,7 +81,7 @@ record ConnectorTask(
         if (!context.shard().isMain()) {
             throw new NotPermitted("exchange.main-shard", Map.of("name", context.processKey()));
         }
-        Connector declared = findConnector(context.shard().replicas().main().models(), context.definitionId());
+        Connector declared = findConnector(context.shard().main().models(), context.definitionId());
         Map<String, Object> values = new HashMap<>();
         Map<String, Set<String>> personal = new HashMap<>();
         request.forEach((field, variable) -> {
@@ -103,7 +102,7 @@ record ConnectorTask(
                             "connector.request",
                             Map.of("name", invalid.problems().getFirst().field())));
         }
-        CaseEntity caseEntity = new CaseRepository(context.connection())
+        CaseEntity caseEntity = EngineTransaction.of(context.connection()).cases()
                 .findByNumber(context.caseNumber())
                 .orElseThrow();
         DataRequest disclosure = DataRequest.ofCase(

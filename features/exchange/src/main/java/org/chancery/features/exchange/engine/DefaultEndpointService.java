@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.UserAccount;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ApprovalPolicy;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.identity.ApprovalPolicy;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.Endpoint.Authentication;
 import org.chancery.features.exchange.EndpointService;
@@ -114,7 +114,6 @@ record DefaultEndpointService(ModuleContext context) implements EndpointService 
             return "";
         }
         return context.shard()
-                .replicas()
                 .main()
                 .services()
                 .service(AccountService.class)

@@ -14,15 +14,15 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.Direction;
@@ -201,7 +201,7 @@ record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAud
                 .distinct()
                 .collect(Collectors.toMap(name -> name, name -> subjects));
         CaseEntity caseEntity = context.transactions()
-                .run(connection -> new CaseRepository(connection)
+                .run(connection -> EngineTransaction.of(connection).cases()
                         .findByNumber(call.caseNumber())
                         .orElseThrow());
         DataRequest request =

@@ -12,39 +12,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.RecordId;
-import org.chancery.engine.admin.ServiceSuspensionRepository;
-import org.chancery.engine.form.FormInputValidator;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.identity.CommandIdContext;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.form.FormInputValidator;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.module.CaseRuntime;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.Direction;
 import org.chancery.features.exchange.Exchange.State;
 import org.chancery.features.exchange.OfferService;
 import org.chancery.ledger.Sha256;
-import org.operaton.bpm.engine.RuntimeService;
-import org.operaton.bpm.engine.runtime.EventSubscription;
-import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /** Opens a case, delivers a message or stores a batch in the same record that marks the request as served. */
 record DefaultInboundService(ModuleContext context) implements InboundService {
 
     /** The private value of a record that holds a feed's batch. */
     static final String BATCH = "facts.batch";
-
-    private static final Actor OFFICE = new Actor(Actor.NO_APPLICANT, "", Set.of(), Set.of());
 
     @Override
     public void loadDemoRows(String feed, String rows) {
@@ -200,55 +194,31 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
 
     private String open(
             Connection connection, String service, FormSchema form, Map<String, Object> values, String record) {
-        ServiceSuspensionRepository.requireNotSuspended(context.shard(), context.transactions(), service);
-        return context.cases()
-                .starter()
-                .prepareOpening(
-                        OFFICE,
-                        context.models().requireLatestActive(service),
-                        form,
-                        values,
-                        record,
-                        (same, number) -> {})
-                .apply(connection);
+        context.runtime().requireNotSuspended(service);
+        return context.runtime().open(connection, service, form, values, record);
     }
 
     /** Reaches only a case that the endpoint has opened or that has called it, in a process of the offer's pack. Sets only the variables that their event allows. */
     private boolean deliver(
             Connection connection, String endpoint, Offer offer, String message, Map<String, Object> values) {
-        RuntimeService runtime = context.engine().getRuntimeService();
-        DeploymentResourceCache files = context.models().files();
-        List<ProcessInstance> processes = new CaseRepository(connection)
+        Optional<CaseRuntime.MessageSubscription> waiting = EngineTransaction.of(connection).cases()
                 .findByNumber(CaseValues.toText(values.get(Offer.CASE)))
                 .filter(found -> new ExchangeRepository(connection, endpoint).hasCase(found.number()))
-                .map(found -> runtime.createProcessInstanceQuery()
-                        .rootProcessInstanceId(found.rootId())
-                        .active()
-                        .list())
-                .orElse(List.of());
-        for (ProcessInstance process : processes) {
-            List<EventSubscription> waiting = runtime.createEventSubscriptionQuery()
-                    .processInstanceId(process.getId())
-                    .eventType("message")
-                    .eventName(message)
-                    .orderByCreated()
-                    .asc()
-                    .list();
-            if (!waiting.isEmpty()
-                    && files.findFile(process.getProcessDefinitionId(), offer.name() + Offer.SUFFIX)
-                            .isPresent()) {
-                Map<String, Object> variables = new HashMap<>();
-                files.process(process.getProcessDefinitionId())
-                        .messaging()
-                        .fieldsAt(waiting.getFirst().getActivityId())
-                        .forEach(name -> offer.form()
-                                .field(name)
-                                .ifPresent(field -> variables.put(
-                                        name, CaseValues.normalize(values.getOrDefault(name, field.emptyValue())))));
-                runtime.messageEventReceived(message, waiting.getFirst().getExecutionId(), variables);
-                return true;
-            }
-        }
-        return false;
+                .stream()
+                .flatMap(found -> context.runtime().findSubscriptions(found, message).stream())
+                .filter(found -> context.models().findFile(found.definitionId(), offer.name() + Offer.SUFFIX).isPresent())
+                .findFirst();
+        waiting.ifPresent(subscription -> {
+            Map<String, Object> variables = new HashMap<>();
+            context.models().process(subscription.definitionId())
+                    .messaging()
+                    .fieldsAt(subscription.element())
+                    .forEach(name -> offer.form()
+                            .field(name)
+                            .ifPresent(field -> variables.put(
+                                    name, CaseValues.normalize(values.getOrDefault(name, field.emptyValue())))));
+            context.runtime().deliver(subscription, variables);
+        });
+        return waiting.isPresent();
     }
 }

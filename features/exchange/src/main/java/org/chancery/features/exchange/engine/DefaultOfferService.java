@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.form.FormInputValidator;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.gate.ParsedRecord;
-import org.chancery.engine.gate.ParsedTransition;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.form.FormInputValidator;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.record.ParsedRecord;
+import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.Direction;
@@ -64,13 +64,7 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
     }
 
     private CatalogueItem describe(Declared declared) {
-        String definition = context.engine()
-                .getRepositoryService()
-                .createProcessDefinitionQuery()
-                .processDefinitionKey(declared.process())
-                .latestVersion()
-                .singleResult()
-                .getId();
+        String definition = context.models().findLatestDefinition(declared.process()).orElseThrow();
         if (declared.fileName().endsWith(Offer.SUFFIX)) {
             Offer offer = Offer.parse(declared.file());
             return new CatalogueItem(
@@ -272,9 +266,7 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
     }
 
     private Batch readBatch(String position) {
-        ParsedRecord record = new ParsedRecord(
-                context.ledger().leaf(new ExchangeReceipts(context).findLeaf(FeedRepository.recordOf(position))),
-                context.decryptor());
+        ParsedRecord record = context.parse(context.ledger().leaf(new ExchangeReceipts(context).findLeaf(FeedRepository.recordOf(position))));
         Request request =
                 JsonCodec.JSON.convertValue(record.withheld().apply(0).get(DefaultInboundService.BATCH), Request.class);
         ParsedTransition event = record.transitions().getFirst();
@@ -284,6 +276,6 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
 
     /** Returns a service whose commands go to the leader. */
     private <T> T service(Class<T> type) {
-        return context.shard().replicas().main().services().service(type);
+        return context.shard().main().services().service(type);
     }
 }

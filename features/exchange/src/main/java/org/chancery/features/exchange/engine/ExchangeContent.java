@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.documents.JointKey;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.CaseKeyProvider;
-import org.chancery.engine.value.CanonicalJson;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.CanonicalJson;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
+import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
 

@@ -3,13 +3,13 @@ package org.chancery.features.exchange.engine;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.RecordId;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.gate.ParsedRecord;
-import org.chancery.engine.gate.ParsedTransition;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.record.ParsedRecord;
+import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.Direction;
@@ -51,7 +51,7 @@ record ExchangeReceipts(ModuleContext context) {
         return context
                 .transactions()
                 .run(connection ->
-                        new CaseLeafRepository(connection).findByCase(row.call().caseNumber()))
+                        EngineTransaction.of(connection).leaves().findByCase(row.call().caseNumber()))
                 .reversed()
                 .stream()
                 .filter(index -> findEvent(

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Sha256;
 
 /** Accesses one feed's rows in {@code CH_FEED_TOTAL}, within one transaction. Batches only add rows, so none waits for another. */

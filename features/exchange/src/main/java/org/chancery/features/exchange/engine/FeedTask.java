@@ -6,15 +6,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.TemplateDescriptor;
-import org.chancery.engine.TemplateDescriptor.Property;
-import org.chancery.engine.cases.ServiceTaskContext;
-import org.chancery.engine.expression.StaticType;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TemplateTask;
-import org.operaton.bpm.engine.impl.context.Context;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.spi.expression.StaticType;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 
 /**
  * Reads the totals of one group of a feed's rows.

@@ -2,9 +2,9 @@ package org.chancery.features.exchange.engine;
 
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.OfferService;
 

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.json.DeclarationNode;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.json.DeclarationNode;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.registers.engine.RegisterReader;
 
 /**

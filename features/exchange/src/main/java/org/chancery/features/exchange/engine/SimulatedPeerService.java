@@ -2,7 +2,7 @@ package org.chancery.features.exchange.engine;
 
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 import org.chancery.features.exchange.HttpTransport;
 import org.chancery.features.exchange.OfferService;
 

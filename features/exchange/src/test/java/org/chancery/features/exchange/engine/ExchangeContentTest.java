@@ -2,7 +2,7 @@ package org.chancery.features.exchange.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -4,7 +4,7 @@ import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.monitors.MonitorService;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.alerts.Audience;
 

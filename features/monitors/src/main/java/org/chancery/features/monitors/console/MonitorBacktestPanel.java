@@ -15,8 +15,8 @@ import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.features.monitors.MonitorService.Backtest;
 import org.chancery.features.monitors.MonitorService.RuleCount;
 

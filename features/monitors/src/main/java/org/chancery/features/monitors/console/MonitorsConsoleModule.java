@@ -11,11 +11,11 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.NavigationItem;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 

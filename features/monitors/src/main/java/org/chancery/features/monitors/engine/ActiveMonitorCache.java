@@ -3,28 +3,25 @@ package org.chancery.features.monitors.engine;
 import java.sql.Connection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ModelFiles;
-import org.operaton.bpm.engine.RepositoryService;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.spi.model.DeployedModels;
 
 /** Parses each deployed monitor once for each version of its pack. Thread-safe. */
 final class ActiveMonitorCache {
 
-    private final RepositoryService repository;
+    private final DeployedModels models;
     private final Map<String, Map.Entry<String, Monitor>> parsed = new ConcurrentHashMap<>();
 
-    ActiveMonitorCache(RepositoryService repository) {
-        this.repository = repository;
+    ActiveMonitorCache(DeployedModels models) {
+        this.models = models;
     }
 
     /** @throws EngineException.NotCurrent if a deployment has just removed it */
     Monitor get(Connection connection, MonitorRepository.Deployed deployed) {
         Map.Entry<String, Monitor> cached = parsed.get(deployed.name());
         if (cached == null || !cached.getKey().equals(deployed.pack())) {
-            ModelFiles pack = read(new MonitorRepository(connection)
-                    .findVersion(deployed.process())
-                    .deploymentId());
+            ModelFiles pack = models.pack(models.findLatestDefinition(deployed.process()).orElseThrow());
             if (!pack.texts().containsKey(deployed.name() + Monitor.SUFFIX)) {
                 throw new EngineException.NotCurrent(null);
             }
@@ -33,10 +30,5 @@ final class ActiveMonitorCache {
             parsed.put(deployed.name(), cached);
         }
         return cached.getValue();
-    }
-
-    private ModelFiles read(String deployment) {
-        return ModelFiles.read(repository.getDeploymentResources(deployment).stream()
-                .collect(Collectors.toMap(resource -> resource.getName(), resource -> resource.getBytes())));
     }
 }

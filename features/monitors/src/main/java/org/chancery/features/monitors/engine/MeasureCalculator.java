@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.value.CaseValues;
 import org.chancery.features.accounts.BookService.Kind;
 import org.chancery.features.accounts.BookService.Transfer;
 import org.chancery.features.accounts.engine.TransferRepository.Side;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Transfer;
 import org.chancery.features.accounts.engine.BookRepository;

@@ -3,23 +3,18 @@ package org.chancery.features.monitors.engine;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.admin.ServiceSuspensionRepository;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.alerts.AlertSource.CaseRequest;
 import org.chancery.features.monitors.MonitorService.Evidence;
-import org.operaton.bpm.engine.repository.ProcessDefinition;
 
 /** Starts the ex officio case of a monitor's alert, with the values of its latest evidence as text. */
 record MonitorCaseStarter(CaseRequest request) {
 
     /** The case fields that are neither inputs nor measures. */
     static final Set<String> BUILT_IN = Set.of("alert", "rule");
-
-    private static final Actor OFFICE = new Actor(Actor.NO_APPLICANT, "", Set.of(), Set.of());
 
     String start() {
         ModuleContext context = request.context();
@@ -28,10 +23,10 @@ record MonitorCaseStarter(CaseRequest request) {
                 .getLast();
         String service = evidence.service();
         MonitorValidator.require(!service.isEmpty(), "monitor.no-case", evidence.monitor());
-        ProcessDefinition version = context.models().requireLatestActive(service);
-        ProcessMetadata process = context.models().files().process(version.getId());
+        String definition = context.models().requireActiveDefinition(service);
+        ProcessMetadata process = context.models().process(definition);
         MonitorValidator.require(process.exOfficio(), "monitor.no-case", evidence.monitor());
-        ServiceSuspensionRepository.requireNotSuspended(context.shard(), context.transactions(), service);
+        context.runtime().requireNotSuspended(service);
         Map<String, Object> values = new HashMap<>(evidence.values());
         values.putAll(Map.of("alert", request.alert().id(), "rule", evidence.rule()));
         FormSchema form = new FormSchema(
@@ -40,10 +35,7 @@ record MonitorCaseStarter(CaseRequest request) {
                         .sorted()
                         .map(MonitorCaseStarter::toField)
                         .toList());
-        return context.cases()
-                .starter()
-                .prepareOpening(OFFICE, version, form, values, request.key(), (connection, number) -> {})
-                .apply(request.connection());
+        return context.runtime().open(request.connection(), service, form, values, request.key());
     }
 
     /** The subject becomes the case's title. */

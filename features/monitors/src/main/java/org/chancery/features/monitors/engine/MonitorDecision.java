@@ -13,12 +13,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.chancery.engine.DecisionModel;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.expression.DmnDecision;
-import org.chancery.engine.expression.DmnModel;
-import org.chancery.engine.expression.FeelEnvironment;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.model.DecisionModel;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.spi.expression.CompiledDecision;
 import org.chancery.features.monitors.MonitorService;
 
 /**
@@ -27,7 +25,7 @@ import org.chancery.features.monitors.MonitorService;
  * @param model the SHA-256 of its file
  * @param rows the rows that raise an alert, by id
  */
-record MonitorDecision(DmnDecision table, String model, Map<String, Row> rows) {
+record MonitorDecision(CompiledDecision table, String model, Map<String, Row> rows) {
 
     private static final List<String> PRIORITIES = List.of("\"RED\"", "\"YELLOW\"", "\"BLUE\"");
     private static final Pattern WORD = Pattern.compile("\\w+");
@@ -47,8 +45,7 @@ record MonitorDecision(DmnDecision table, String model, Map<String, Row> rows) {
                 if (source.id().equals(id)
                         && source.aggregation().isEmpty()
                         && outputs(source).containsAll(List.of("rule", "priority"))) {
-                    DmnDecision table = DmnModel.parse(file.getBytes(StandardCharsets.UTF_8))
-                            .decisions()
+                    CompiledDecision table = CompiledDecision.parseAll(file.getBytes(StandardCharsets.UTF_8))
                             .get(id);
                     Map<String, Row> rows = new HashMap<>();
                     source.rules()
@@ -64,7 +61,7 @@ record MonitorDecision(DmnDecision table, String model, Map<String, Row> rows) {
         return source.outputs().stream().map(DecisionModel.Column::expression).toList();
     }
 
-    private static Optional<Row> parseRow(DecisionModel source, DmnDecision table, DecisionModel.Rule row) {
+    private static Optional<Row> parseRow(DecisionModel source, CompiledDecision table, DecisionModel.Rule row) {
         UnaryOperator<String> output = name -> outputs(source).contains(name)
                 ? row.outputs().get(outputs(source).indexOf(name)).strip()
                 : "";
@@ -104,8 +101,7 @@ record MonitorDecision(DmnDecision table, String model, Map<String, Row> rows) {
      */
     List<Row> evaluate(Function<String, Object> values, Instant at, ZoneId zone) {
         return table
-                .evaluateWithRequirements(new FeelEnvironment(values, zone, units -> {}), at)
-                .getLast()
+                .evaluate(values, zone, at)
                 .rules()
                 .stream()
                 .map(rows::get)

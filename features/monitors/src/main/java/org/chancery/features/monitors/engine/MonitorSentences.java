@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.scenario.ScenarioAssertion;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.scenario.ScenarioScript.Line;
-import org.chancery.engine.scenario.ScenarioStepException;
-import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.spi.scenario.ScenarioAssertion;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.scenario.ScenarioLine;
+import org.chancery.engine.spi.scenario.ScenarioStepException;
+import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.alerts.AlertService.State;
@@ -34,8 +34,8 @@ final class MonitorSentences {
                     "<subject> has no alert <rule>|<subject> has no alerts",
                     "<对象> 没有告警 <规则>|<对象> 没有任何告警",
                     false,
-                    (line, driver) -> ScenarioAssertion.assertEqual(
-                            List.of(), describe(findActive(driver, line.argument(0), line.argument(1))))),
+                    (line, scenario) -> ScenarioAssertion.assertEqual(
+                            List.of(), describe(findActive(scenario, line.argument(0), line.argument(1))))),
             sentence(
                     "<group> opens a case for the alert <rule> of <subject>",
                     "<部门> 就告警 <规则> 对 <对象> 立案",
@@ -45,19 +45,19 @@ final class MonitorSentences {
                     "continue with the case of the alert <rule> of <subject>",
                     "转到告警 <规则> 对 <对象> 所立的办件",
                     true,
-                    (line, driver) -> selectCase(driver, require(driver, line.argument(1), line.argument(0)))));
+                    (line, scenario) -> selectCase(scenario, require(scenario, line.argument(1), line.argument(0)))));
 
     private MonitorSentences() {}
 
     private static Sentence sentence(
-            String english, String chinese, boolean isAction, BiConsumer<Line, ScenarioDriver> step) {
+            String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
         return new Sentence(
-                new SentenceWording(english, chinese), isAction, (line, run) -> step.accept(line, run.driver()));
+                new SentenceWording(english, chinese), isAction, step);
     }
 
-    private static void assertAlert(Line line, ScenarioDriver driver) {
+    private static void assertAlert(ScenarioLine line, ScenarioContext scenario) {
         String expected = String.join(" ", line.argument(2), line.argument(1), line.argument(3));
-        List<String> found = describe(findActive(driver, line.argument(0), ""));
+        List<String> found = describe(findActive(scenario, line.argument(0), ""));
         ScenarioAssertion.assertEqual(expected, found.contains(expected) ? expected : found);
     }
 
@@ -71,28 +71,28 @@ final class MonitorSentences {
                 .toList();
     }
 
-    private static void openCase(Line line, ScenarioDriver driver) {
-        AlertService alerts = driver.environment().service(AlertService.class);
-        Actor clerk = driver.environment().actors().apply(line.argument(0));
-        String id = require(driver, line.argument(2), line.argument(1)).id();
+    private static void openCase(ScenarioLine line, ScenarioContext scenario) {
+        AlertService alerts = scenario.service(AlertService.class);
+        Actor clerk = scenario.actor(line.argument(0));
+        String id = require(scenario, line.argument(2), line.argument(1)).id();
         alerts.openCase(clerk, id, "Opened in a scenario");
-        selectCase(driver, alerts.get(clerk, id));
+        selectCase(scenario, alerts.get(clerk, id));
     }
 
-    private static void selectCase(ScenarioDriver driver, Alert alert) {
-        driver.addCase(alert.caseNumber().orElseThrow(() -> new ScenarioStepException("monitor.scenario-no-case")));
+    private static void selectCase(ScenarioContext scenario, Alert alert) {
+        scenario.addCase(alert.caseNumber().orElseThrow(() -> new ScenarioStepException("monitor.scenario-no-case")));
     }
 
-    private static Alert require(ScenarioDriver driver, String subject, String rule) {
-        return findActive(driver, subject, rule).stream()
+    private static Alert require(ScenarioContext scenario, String subject, String rule) {
+        return findActive(scenario, subject, rule).stream()
                 .findFirst()
                 .orElseThrow(() -> new ScenarioStepException("monitor.scenario-no-alert", "name", rule))
                 .alert();
     }
 
     /** @param rule empty for any */
-    private static List<AlertSummary> findActive(ScenarioDriver driver, String subject, String rule) {
-        return findAll(driver.environment().service(MonitorService.class))
+    private static List<AlertSummary> findActive(ScenarioContext scenario, String subject, String rule) {
+        return findAll(scenario.service(MonitorService.class))
                 .filter(found ->
                         found.subject().equals(subject) && found.alert().state() != State.CLEARED)
                 .filter(found -> rule.isEmpty() || found.alert().rule().equals(rule))

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.EngineServices;
-import org.chancery.engine.model.DeploymentExtension;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.scenario.ScenarioExtension;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.spi.model.DeploymentExtension;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.BookService.Transfer;
 import org.chancery.features.accounts.TransferListener;
@@ -31,7 +31,7 @@ public final class MonitorsModule
 
     @Override
     public void register(ModuleContext c) {
-        ActiveMonitorCache monitors = new ActiveMonitorCache(c.engine().getRepositoryService());
+        ActiveMonitorCache monitors = new ActiveMonitorCache(c.models());
         MonitorRunner runner = new MonitorRunner(c, monitors);
         c.services().register(MonitorService.class, new DefaultMonitorService(c, monitors, runner));
         if (c.shard().isMain()) {
@@ -42,7 +42,7 @@ public final class MonitorsModule
 
     /** Returns a service of this shard, whose calls bypass the interceptors. */
     static <T> T local(ModuleContext context, Class<T> service) {
-        return context.services().proxies(context.services()).service(service);
+        return context.services().direct().service(service);
     }
 
     @Override

@@ -1,16 +1,16 @@
 package org.chancery.features.registers;
 
-import static org.chancery.engine.Actor.Role.DATA_OFFICER;
-import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.util.List;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ErasureService;
-import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.Permission;
-import org.chancery.engine.SubjectErasure;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.erasure.ErasureService;
+import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
+import org.chancery.engine.api.erasure.SubjectErasure;
 import org.chancery.ledger.Receipt;
 
 /**

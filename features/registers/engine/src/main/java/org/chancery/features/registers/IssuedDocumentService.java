@@ -1,17 +1,17 @@
 package org.chancery.features.registers;
 
-import static org.chancery.engine.Permission.Check.NODE;
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.PUBLIC;
+import static org.chancery.engine.api.Permission.Check.NODE;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.PUBLIC;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.Permission;
 
 /**
  * Reads the certificates and letters that cases have issued. A document shows one version of a register entry, and is

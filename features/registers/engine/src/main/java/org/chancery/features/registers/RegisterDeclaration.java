@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.chancery.engine.form.FormField;
+import org.chancery.engine.spi.form.FormField;
 
 /**
  * What a file {@code NAME.register} declares: a form-js schema whose {@code id} is the register's name, with the rules in

@@ -1,8 +1,8 @@
 package org.chancery.features.registers;
 
 import java.util.List;
-import org.chancery.engine.value.CaseValueCodec;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.value.CaseValueCodec;
+import org.chancery.engine.api.value.CaseValues;
 
 /**
  * What screens and API clients need to know about a register's field.

@@ -1,16 +1,16 @@
 package org.chancery.features.registers;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Command;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.Permission;
 
 /**
  * Loads many entries into a register. One member of its custodian stages rows and proposes them, and another approves.

@@ -1,8 +1,8 @@
 package org.chancery.features.registers;
 
-import static org.chancery.engine.Permission.Check.OBJECT;
-import static org.chancery.engine.Permission.Check.SELF;
-import static org.chancery.engine.Permission.Check.TWIN;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.SELF;
+import static org.chancery.engine.api.Permission.Check.TWIN;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.Permission;
-import org.chancery.engine.RouteByCase;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.RouteByCase;
 
 /**
  * Reads registers (ADR 0060). Only the steps of cases and {@linkplain RegisterLoadService approved loads} write them.
  * Anyone may read an open register; a closed one needs its custodian's department or an auditor. Only the custodian sees
- * personal values, and the entries of a personal register, which has neither searches nor extracts. A register that the user may not read is {@link EngineException.NotFound}. Personal and closed fields also pass the {@link org.chancery.engine.disclosure.DisclosureGate}. Thread-safe.
+ * personal values, and the entries of a personal register, which has neither searches nor extracts. A register that the user may not read is {@link EngineException.NotFound}. Personal and closed fields also pass the {@link org.chancery.engine.spi.disclosure.DisclosureGate}. Thread-safe.
  */
 public interface RegisterService {
 
@@ -148,7 +148,7 @@ public interface RegisterService {
      * @param validFrom the first day on which it applies, in the office's zone
      * @param closed whether the entry ends on that day
      * @param source the number of the case, or the id of the load; only for the custodian and auditors
-     * @param values the {@linkplain org.chancery.engine.value.CaseValues case values} that the user may read, by field;
+     * @param values the {@linkplain org.chancery.engine.api.value.CaseValues case values} that the user may read, by field;
      *     empty fields are omitted
      * @param withheld the fields that the user may not read
      * @param erased the personal fields whose subject was erased

@@ -3,7 +3,7 @@ package org.chancery.features.registers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Permission;
 
 /** Proves other modules' keys in a shard's state map; see {@code docs/reference/extracts.md}. Thread-safe. */
 public interface StateProofService {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.chancery.console.portal.HtmlPage;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.RegisterService.Register;
 
 /** A page of one register. Its whole state is in the URL, and each navigation draws it again. */

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.chancery.console.shell.DownloadResponses;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService;

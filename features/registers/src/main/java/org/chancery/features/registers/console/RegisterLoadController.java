@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterLoadService.Load;
 import org.chancery.features.registers.RegisterLoadService.Report;

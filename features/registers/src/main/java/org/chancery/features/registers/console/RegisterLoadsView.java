@@ -26,7 +26,7 @@ import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterLoadService.Load;

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import org.chancery.console.portal.HtmlPage;
 import org.chancery.console.portal.HtmlTable;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Register;

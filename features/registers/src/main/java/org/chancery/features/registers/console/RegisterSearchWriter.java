@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.portal.HtmlPage;
 import org.chancery.console.portal.HtmlTable;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService.Entry;

@@ -6,7 +6,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.security.FeatureApi;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.registers.RegisterService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 
 /** Offers the status extract of a case that is no longer open. */
 class StatusExtractPanel extends Section implements ConsoleModule.CasePanel {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.console.cases.FieldValueFormatter;
 import org.chancery.console.shell.MessageBundles;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.value.CaseValues;
 import org.chancery.features.registers.IssuedDocumentService.Field;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 

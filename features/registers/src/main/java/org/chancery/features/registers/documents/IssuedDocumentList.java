@@ -12,8 +12,8 @@ import java.util.Locale;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 
 /** Lists issued documents, each with its download and whether it is valid today. */

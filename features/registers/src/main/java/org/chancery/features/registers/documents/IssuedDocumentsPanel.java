@@ -5,8 +5,8 @@ import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ConsoleModule;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 
 /** The section of a case page with the documents that the case has issued. */

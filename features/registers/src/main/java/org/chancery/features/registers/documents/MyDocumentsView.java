@@ -11,7 +11,7 @@ import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.IssuedDocumentService.OwnDocument;
 
 /** Lists everything that the applicant's cases have issued, newest first. The page number is in the URL. */

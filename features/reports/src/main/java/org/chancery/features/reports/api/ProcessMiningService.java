@@ -1,19 +1,19 @@
 package org.chancery.features.reports.api;
 
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
-import static org.chancery.engine.Actor.Role.SUPERVISOR;
-import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.features.reports.api.StatisticsService.TargetStatus;

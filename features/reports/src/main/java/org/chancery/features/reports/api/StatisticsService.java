@@ -1,17 +1,17 @@
 package org.chancery.features.reports.api;
 
-import static org.chancery.engine.Actor.Role.ANALYST;
-import static org.chancery.engine.Actor.Role.AUDITOR;
-import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
-import static org.chancery.engine.Actor.Role.SUPERVISOR;
-import static org.chancery.engine.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+import static org.chancery.engine.api.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.api.Actor.Role.SUPERVISOR;
+import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Permission;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Permission;
 
 /**
  * Reports step counts and durations against their targets, and how many cases meet their time limits. Analysts, process

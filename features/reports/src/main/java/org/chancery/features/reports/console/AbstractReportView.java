@@ -25,8 +25,8 @@ import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.ModelService.Version;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.model.ModelService.Version;
 import org.chancery.features.reports.api.StatisticsService.Period;
 
 /** Base class for report views: rows of filters, all stored in the URL, above the resulting statistics. */

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.ModelService;
-import org.chancery.engine.ModelService.Version;
+import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.model.ModelService.Version;
 
 /** The deployed processes and their versions, for use in report filters. */
 final class ProcessVersionCatalogue {

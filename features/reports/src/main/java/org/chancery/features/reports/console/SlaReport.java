@@ -2,7 +2,7 @@ package org.chancery.features.reports.console;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.features.reports.api.StatisticsService;
 import org.chancery.features.reports.api.StatisticsService.ClosedCases;

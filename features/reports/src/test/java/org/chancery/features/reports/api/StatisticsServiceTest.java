@@ -21,16 +21,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineException;
 import org.chancery.engine.LicenceNodeFixture;
-import org.chancery.engine.OrganisationService;
 import org.chancery.engine.RelocationServiceFixture;
-import org.chancery.engine.ShardRegistry;
 import org.chancery.engine.StatisticsModels;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -38,8 +38,8 @@ import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.operaton.CommandTransactionRunner;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.reports.api.StatisticsService.ClosedCases;
 import org.chancery.features.reports.api.StatisticsService.CurrentLoad;
 import org.chancery.features.reports.api.StatisticsService.OpenCases;
@@ -319,7 +319,7 @@ class StatisticsServiceTest {
     /** Sets the column to the current time, as the legal clock would. */
     private static void setToNow(String number, String column) {
         ProcessEngine shard = processEngine(engine.shards().shardOf(number));
-        new TransactionRunner((ProcessEngineConfigurationImpl) shard.getProcessEngineConfiguration())
+        new CommandTransactionRunner((ProcessEngineConfigurationImpl) shard.getProcessEngineConfiguration())
                 .run(connection -> Jdbc.update(
                         connection, "update CH_CASE set " + column + " = ? where NUMBER_ = ?", TIME.instant(), number));
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.CaseHistory.ActivityRun;
 import org.chancery.features.reports.api.CaseHistory.DecisionEvaluation;

@@ -1,7 +1,7 @@
 package org.chancery.features.voting.conformance;
 
 import java.util.Set;
-import org.chancery.engine.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
 
 /** Witnesses take an election's result as a premise of its case. {@code chancery verify election} checks the result. */
 public final class VotingConformance implements ConformanceExtension {

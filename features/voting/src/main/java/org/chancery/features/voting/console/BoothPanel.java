@@ -15,7 +15,7 @@ import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.voting.ElectionService.Election;
 
 /** The voting booth. The voter chooses and confirms in the browser, and only the encrypted ballot is sent. */

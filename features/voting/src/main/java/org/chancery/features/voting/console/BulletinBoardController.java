@@ -33,7 +33,7 @@ import org.chancery.console.portal.HtmlTable;
 import org.chancery.console.portal.PortalModule;
 import org.chancery.console.portal.PortalRenderer;
 import org.chancery.console.shell.MessageBanner.Kind;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Board;
 import org.chancery.features.voting.ElectionService.Election;

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.Optional;
 import org.chancery.console.shell.ConsoleModule;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.voting.ElectionService.Election;
 
 /** Shows the phase of a case's election. */

@@ -14,7 +14,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.voting.ElectionService.Election;
 import org.chancery.features.voting.ElectionService.Round;
 import org.chancery.features.voting.belenios.KeyCeremony;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor.Role;
 
 /** Adds the list of elections, and links a case and its tasks to their election. */
 @org.springframework.stereotype.Component

@@ -3,7 +3,7 @@ package org.chancery.features.voting.console;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.voting.ElectionService;
 import org.springframework.stereotype.Component;
 

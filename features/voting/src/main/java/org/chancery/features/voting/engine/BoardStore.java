@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.voting.ElectionService.Phase;
 import org.chancery.features.voting.board.BoardEntry;
 import org.chancery.features.voting.board.BoardLog;

@@ -12,12 +12,12 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.NotPermitted;
-import org.chancery.engine.module.ModuleContext;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.belenios.Ballot;
 import org.chancery.features.voting.belenios.ElectionTrustees;
@@ -160,7 +160,6 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
     private Voter admit(Actor user, StoredElection election) {
         require(isOpen(election), "election.not-open");
         String identifier = context.shard()
-                .replicas()
                 .main()
                 .services()
                 .service(AccountService.class)

@@ -12,12 +12,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import org.chancery.engine.DaemonThreads;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.SideLedgerAdminService;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.WaitingStep;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.concurrent.DaemonThreads;
+import org.chancery.engine.api.node.SideLedgerAdminService;
+import org.chancery.engine.spi.cases.WaitingStep;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.features.voting.ElectionService.Outcome;
 import org.chancery.features.voting.ElectionService.Phase;
 import org.chancery.features.voting.ElectionService.Round;
@@ -138,7 +138,6 @@ final class ElectionWorker implements Runnable {
         if (election.firstEntry().isEmpty()) {
             if (boards.findLedger().isEmpty()) {
                 context.shard()
-                        .replicas()
                         .main()
                         .services()
                         .service(SideLedgerAdminService.class)

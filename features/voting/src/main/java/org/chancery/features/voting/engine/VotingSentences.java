@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.scenario.ScenarioAssertion;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.scenario.ScenarioScript.Line;
-import org.chancery.engine.scenario.SentenceWording;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.scenario.ScenarioAssertion;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.scenario.ScenarioLine;
+import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Election;
 import org.chancery.features.voting.ElectionService.Round;
@@ -23,7 +23,7 @@ final class VotingSentences {
                     "the trustees generate the key",
                     "密钥保管人生成密钥",
                     true,
-                    (line, driver) -> simulator(driver).generateKey()),
+                    (line, scenario) -> simulator(scenario).generateKey()),
             sentence("voter <key> chooses option <number>", "选民 <键> 选择第 <数目> 项", true, VotingSentences::vote),
             sentence("voter <key> votes on paper", "选民 <键> 投纸质票", true, VotingSentences::voteOnPaper),
             sentence("trustees <text> decrypt", "密钥保管人 <文字> 解密", true, VotingSentences::decrypt),
@@ -37,68 +37,68 @@ final class VotingSentences {
     private VotingSentences() {}
 
     private static Sentence sentence(
-            String english, String chinese, boolean isAction, BiConsumer<Line, ScenarioDriver> step) {
+            String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
         return new Sentence(
-                new SentenceWording(english, chinese), isAction, (line, run) -> step.accept(line, run.driver()));
+                new SentenceWording(english, chinese), isAction, step);
     }
 
-    private static void vote(Line line, ScenarioDriver driver) {
-        ElectionSimulator simulator = simulator(driver);
+    private static void vote(ScenarioLine line, ScenarioContext scenario) {
+        ElectionSimulator simulator = simulator(scenario);
         simulator.vote(simulator.voter(line.argument(0)), Integer.parseInt(line.argument(1)));
     }
 
-    private static void voteOnPaper(Line line, ScenarioDriver driver) {
-        simulator(driver).voteOnPaper(List.of(line.argument(0)));
+    private static void voteOnPaper(ScenarioLine line, ScenarioContext scenario) {
+        simulator(scenario).voteOnPaper(List.of(line.argument(0)));
     }
 
-    private static void decrypt(Line line, ScenarioDriver driver) {
+    private static void decrypt(ScenarioLine line, ScenarioContext scenario) {
         List<Integer> seats = Stream.of(line.argument(0).split("[, ]+"))
                 .map(seat -> seat.matches("[1-9]\\d?") ? Integer.parseInt(seat) : Integer.MAX_VALUE)
                 .toList();
-        Election election = election(driver);
+        Election election = election(scenario);
         if (election.phase() != ElectionService.Phase.DECRYPTING
                 || seats.stream()
                         .anyMatch(seat -> seat > election.terms().trustees().size())) {
             throw new EngineException.NotPermitted("election.other-round", Map.of());
         }
-        seats.forEach(seat -> simulator(driver).submit(seat, Round.DECRYPTION));
+        seats.forEach(seat -> simulator(scenario).submit(seat, Round.DECRYPTION));
     }
 
-    private static void assertRefused(Line line, ScenarioDriver driver) {
-        ElectionSimulator simulator = simulator(driver);
+    private static void assertRefused(ScenarioLine line, ScenarioContext scenario) {
+        ElectionSimulator simulator = simulator(scenario);
         String found = "admitted";
         try {
-            elections(driver).enterBooth(simulator.voter(line.argument(0)), simulator.election());
+            elections(scenario).enterBooth(simulator.voter(line.argument(0)), simulator.election());
         } catch (EngineException.NotPermitted refusal) {
             found = refusal.code();
         }
         ScenarioAssertion.assertEqual(line.argument(1), found);
     }
 
-    private static void assertTurnout(Line line, ScenarioDriver driver) {
-        Turnout turnout = elections(driver)
-                .findBoard(election(driver).id())
-                .orElseThrow(() -> driver.notOpen(CollectBallotsTask.TEMPLATE.name()))
+    private static void assertTurnout(ScenarioLine line, ScenarioContext scenario) {
+        Turnout turnout = elections(scenario)
+                .findBoard(election(scenario).id())
+                .orElseThrow(() -> scenario.notOpen(CollectBallotsTask.TEMPLATE.name()))
                 .turnout();
         ScenarioAssertion.assertEqual(
                 List.of(Integer.valueOf(line.argument(0)), Integer.valueOf(line.argument(1))),
                 List.of(turnout.counted(), turnout.overridden()));
     }
 
-    private static ElectionSimulator simulator(ScenarioDriver driver) {
+    private static ElectionSimulator simulator(ScenarioContext scenario) {
         return new ElectionSimulator(
-                driver.environment(),
-                election(driver).id(),
-                driver.environment().actors());
+                scenario,
+                election(scenario).id(),
+                scenario::actor);
     }
 
-    private static Election election(ScenarioDriver driver) {
-        return elections(driver)
-                .findByCase(driver.currentCase().number())
-                .orElseThrow(() -> driver.notOpen(CreateElectionTask.TEMPLATE.name()));
+    private static Election election(ScenarioContext scenario) {
+        return elections(scenario)
+                .findByCase(scenario.caseNumber())
+                .orElseThrow(() -> scenario.notOpen(CreateElectionTask.TEMPLATE.name()));
     }
 
-    private static ElectionService elections(ScenarioDriver driver) {
-        return driver.environment().service(ElectionService.class);
+    private static ElectionService elections(ScenarioContext scenario) {
+        return scenario.service(ElectionService.class);
     }
 }

@@ -10,7 +10,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.DownloadResponses;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.springframework.beans.factory.ObjectProvider;

@@ -14,8 +14,8 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.CaseCertificationService;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityVocabulary;
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.api.CityServices;
 
 /**

@@ -6,9 +6,9 @@ import org.chancery.console.account.AccountStore;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.TwinReadModel;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DownloadResponses;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.locationtech.jts.geom.Envelope;

@@ -22,8 +22,8 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.Engine;
 
 /** The city operations view, live or at a past time, as a map, a table or a wall display. */
 @Route("city")

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.console.dashboard.CityActionBar.Action;
 import org.chancery.features.city.console.dashboard.CityActionBar.Form;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;

@@ -14,7 +14,7 @@ import org.chancery.console.shell.ConfirmationBanner;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor.Role;
 import org.chancery.features.city.api.DeviceService.Device;
 import org.chancery.features.city.console.households.TenancyList;
 import org.chancery.features.city.twin.CityEntity;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.features.city.api.DeviceService;
 
 /** Enrols as many devices as fit in one record. It never replaces an active device's key; the device page does that. */

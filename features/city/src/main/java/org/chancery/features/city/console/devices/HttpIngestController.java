@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Optional;
 import org.chancery.console.api.FeatureDisabledException;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.HttpIngestService;
 import org.chancery.features.city.twin.HttpIngestService.Result;

@@ -17,7 +17,7 @@ import org.chancery.console.portal.PortalModule;
 import org.chancery.console.portal.PortalModule.Link;
 import org.chancery.console.portal.PortalRenderer;
 import org.chancery.console.shell.DateTimeFormats;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Effect;
 import org.chancery.features.city.twin.CityVocabulary;

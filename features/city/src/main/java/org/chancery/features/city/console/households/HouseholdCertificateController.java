@@ -2,7 +2,7 @@ package org.chancery.features.city.console.households;
 
 import jakarta.annotation.security.PermitAll;
 import org.chancery.console.erasures.ErasureCertificateController;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.HouseholdService;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;

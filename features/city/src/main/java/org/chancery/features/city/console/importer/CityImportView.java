@@ -29,7 +29,7 @@ import org.chancery.console.shell.FileUploadHandler;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.importer.CityFile;
 import org.chancery.features.city.importer.CityImportException;
 import org.chancery.features.city.importer.CityImporter;

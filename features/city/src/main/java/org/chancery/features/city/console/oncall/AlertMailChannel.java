@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.notifications.MailChannel;
-import org.chancery.engine.Actor;
-import org.chancery.engine.NotificationChannel;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.features.alerts.OnCallService.Notice;
 
 /** Sends an operator one e-mail with all due alerts. The address is the user name, as for invitations. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.engine.WebhookSigner;
+import org.chancery.engine.api.crypto.WebhookSigner;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.OnCallService;
 import org.chancery.features.alerts.OnCallService.Notice;

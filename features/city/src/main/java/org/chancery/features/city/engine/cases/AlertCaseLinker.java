@@ -2,8 +2,7 @@ package org.chancery.features.city.engine.cases;
 
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.Actor;
-import org.chancery.engine.command.ServiceRegistry;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.alerts.AlertService.Breach;
 import org.chancery.features.alerts.AlertSource.CaseRequest;
 import org.chancery.features.city.api.CityCaseService;
@@ -38,7 +37,6 @@ public record AlertCaseLinker(CaseRequest request) {
     }
 
     private CityCaseService cityCases() {
-        ServiceRegistry local = request.context().services();
-        return local.proxies(local).service(CityCaseService.class);
+        return request.context().services().direct().service(CityCaseService.class);
     }
 }

@@ -10,15 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.gate.RecordDigests;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseHistoryService;
-import org.chancery.engine.persistence.CaseHistoryService.OpenActivity;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseHistoryReader.OpenActivity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityCaseService.Effect;
@@ -38,13 +35,13 @@ record CityCaseRepository(Connection connection) {
     }
 
     Optional<String> findNumber(String key) {
-        return new CaseRepository(connection).findByIdempotencyKey(hashKey(key)).map(CaseEntity::number);
+        return EngineTransaction.of(connection).cases().findByIdempotencyKey(hashKey(key)).map(CaseEntity::number);
     }
 
     /** @param moment empty for now */
     List<CityCase> findOpenAt(Optional<Instant> moment) {
         String order = " order by STARTED_AT_ desc, NUMBER_";
-        List<String> numbers = moment.map(at -> CaseArchive.of(connection)
+        List<String> numbers = moment.map(at -> EngineTransaction.of(connection).projection()
                         .query(projection -> Jdbc.strings(
                                 projection,
                                 "select NUMBER_ from CH_CASE where APPLICANT_ = ? and STARTED_AT_ <= ? and (ENDED_AT_ is null or ENDED_AT_ > ?)"
@@ -62,12 +59,12 @@ record CityCaseRepository(Connection connection) {
     }
 
     private Stream<CaseEntity> summaries(List<String> numbers) {
-        return numbers.stream().flatMap(number -> new CaseRepository(connection).findSummary(number).stream());
+        return numbers.stream().flatMap(number -> EngineTransaction.of(connection).cases().findSummary(number).stream());
     }
 
     private Optional<CityCase> toCityCase(CaseEntity file, Optional<Instant> moment) {
-        List<OpenActivity> activities = CaseHistoryService.findOpenActivities(connection, file, moment);
-        return Optional.ofNullable(CaseHistoryService.findTextVariables(connection, file.rootId())
+        List<OpenActivity> activities = EngineTransaction.of(connection).history().findOpenActivities(file, moment);
+        return Optional.ofNullable(EngineTransaction.of(connection).history().findTextVariables(file.rootId())
                         .get(CityCaseService.SUBJECT))
                 .map(subject -> new CityCase(
                         file.number(),
@@ -95,14 +92,14 @@ record CityCaseRepository(Connection connection) {
     List<Value> findValueHistory(String number, String variable) {
         return summaries(List.of(number))
                 .filter(CaseEntity::isOpenedByTwin)
-                .flatMap(file -> CaseHistoryService.findValues(connection, file.rootId(), variable).entrySet().stream())
+                .flatMap(file -> EngineTransaction.of(connection).history().findValues(file.rootId(), variable).entrySet().stream())
                 .map(value -> new Value(value.getKey(), value.getValue()))
                 .toList();
     }
 
     /** Returns the effects of the latest ended cases, newest first. */
     List<Effect> findEffects(int limit, Map<String, Optional<Effect>> cache) {
-        List<String> numbers = CaseArchive.of(connection)
+        List<String> numbers = EngineTransaction.of(connection).projection()
                 .query(projection -> Jdbc.strings(
                         projection,
                         "select NUMBER_ from CH_CASE where APPLICANT_ = ? and ENDED_AT_ is not null order by ENDED_AT_ desc, NUMBER_ limit ?",
@@ -112,7 +109,7 @@ record CityCaseRepository(Connection connection) {
                 .flatMap(number -> cache
                         .computeIfAbsent(
                                 number,
-                                key -> new CaseRepository(connection)
+                                key -> EngineTransaction.of(connection).cases()
                                         .findSummary(key)
                                         .flatMap(this::toEffect))
                         .stream())
@@ -121,7 +118,7 @@ record CityCaseRepository(Connection connection) {
     }
 
     private Optional<Effect> toEffect(CaseEntity file) {
-        Map<String, Object> values = CaseHistoryService.findVariables(connection, file.rootId());
+        Map<String, Object> values = EngineTransaction.of(connection).history().findVariables(file.rootId());
         if (values.get(CityCaseService.SUBJECT) instanceof String subject
                 && values.get("effectOf") instanceof String what
                 && !what.isEmpty()
@@ -138,7 +135,7 @@ record CityCaseRepository(Connection connection) {
                             ? Optional.of(forecast.doubleValue())
                             : Optional.empty(),
                     file.endedAt().orElseThrow(),
-                    new CaseLeafRepository(connection).findByCase(file.number()).getLast()));
+                    EngineTransaction.of(connection).leaves().findByCase(file.number()).getLast()));
         }
         return Optional.empty();
     }

@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineAvailability;
-import org.chancery.engine.routing.CrossShardService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.EngineAvailability;
+import org.chancery.engine.spi.shard.CrossShardService;
 import org.chancery.features.city.api.CityCaseService;
 
 /** Collects the tasks that read the twin, which may be in any shard and run on its leader. */

@@ -8,29 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService;
-import org.chancery.engine.DecisionResult;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.admin.ServiceSuspensionRepository;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.persistence.TransactionRunner;
-import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.model.DecisionResult;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.privacy.PublicReasonFormat;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.city.api.CityCaseService;
-import org.chancery.ledger.SubjectKeyStore;
-import org.operaton.bpm.engine.ProcessEngine;
-import org.operaton.bpm.engine.runtime.Job;
 
 /** Implements {@link CityCaseService} for one engine. */
 public final class DefaultCityCaseService implements CityCaseService {
 
     private final TransactionRunner transactions;
-    private final ShardContext shard;
-    private final ActiveDecisionEvaluator decisions;
+    private final ModuleContext context;
     private final CityCaseStarter starter;
     private final TwinExternalTaskClient jobs;
-    private final UnaryOperator<String> reasonValidator;
 
     // The twin asks for these every few seconds. They are read from the ledger, and final once a case has ended.
     private final Cache<Object, Grant> grants =
@@ -38,40 +30,24 @@ public final class DefaultCityCaseService implements CityCaseService {
     private final Cache<String, Optional<Effect>> effects =
             Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run).build();
 
-    /** @param reasonValidator rejects a reason that appears to identify a person */
-    public DefaultCityCaseService(
-            EngineConfig config,
-            ShardContext shard,
-            ProcessEngine engine,
-            TransactionRunner transactions,
-            SubjectKeyStore keys,
-            DefaultModelService models,
-            UnaryOperator<String> reasonValidator) {
-        this.reasonValidator = reasonValidator;
-        this.transactions = transactions;
-        this.shard = shard;
-        this.decisions = new ActiveDecisionEvaluator(engine.getRepositoryService(), config.officeClock());
-        this.starter = new CityCaseStarter(engine.getRuntimeService(), models, config.officeClock());
-        this.jobs = new TwinExternalTaskClient(
-                engine.getExternalTaskService(),
-                models.files(),
-                transactions,
-                keys,
-                Actor.TWIN.personId() + "/" + config.nodeId(),
-                config.clock());
+    public DefaultCityCaseService(ModuleContext context) {
+        this.context = context;
+        this.transactions = context.transactions();
+        this.starter = new CityCaseStarter(context.runtime(), context.models(), context.clock());
+        this.jobs = new TwinExternalTaskClient(context.runtime(), context.models(), transactions, context.keys(), Actor.TWIN.personId() + "/" + context.config().nodeId(), context.clock());
     }
 
     @Override
     public DecisionResult evaluateDecision(String decision, Map<String, Object> inputs) {
-        return decisions.evaluate(decision, inputs);
+        return context.models().evaluateDecision(decision, inputs, context.config().officeClock());
     }
 
     @Override
     public String open(Actor actor, String service, Map<String, Object> facts, String key) {
         if (facts.get("reason") instanceof String reason && !reason.isEmpty()) {
-            reasonValidator.apply(reason); // it is stored in a table that erasure does not cover
+            PublicReasonFormat.validate(reason); // it is stored in a table that erasure does not cover
         }
-        ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
+        context.runtime().requireNotSuspended(service);
         return transactions.executeWithId(actor, (connection, id) -> starter.open(connection, service, facts, key));
     }
 
@@ -103,7 +79,7 @@ public final class DefaultCityCaseService implements CityCaseService {
     @Override
     public List<Grant> grants(Instant since, Set<String> facts, int limit) {
         return transactions.run(connection ->
-                new GrantedCaseQuery(connection, jobs.files(), grants.asMap()).findSince(since, facts, limit));
+                new GrantedCaseQuery(connection, context.models(), grants.asMap()).findSince(since, facts, limit));
     }
 
     @Override

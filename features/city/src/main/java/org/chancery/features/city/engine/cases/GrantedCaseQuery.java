@@ -6,23 +6,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.engine.Actor;
-import org.chancery.engine.CaseService.Status;
-import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.CaseHistoryService;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.template.IssueNumberTask;
-import org.chancery.engine.template.TemplateTask;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.model.DeployedModels;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.spi.template.IssueNumberTask;
+import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.city.api.CityCaseService.Grant;
 
 /** Queries what closed cases have granted. */
-record GrantedCaseQuery(Connection connection, DeploymentResourceCache files, Map<Object, Grant> cache) {
+record GrantedCaseQuery(Connection connection, DeployedModels models, Map<Object, Grant> cache) {
 
     private record ClosedCase(String number, String service, String root, String definition, Instant at) {}
 
     List<Grant> findSince(Instant since, Set<String> facts, int limit) {
-        return CaseArchive.of(connection)
+        return EngineTransaction.of(connection).projection()
                 .query(projection -> Jdbc.query(
                         projection,
                         "select NUMBER_, SERVICE_, ROOT_ID_, DEFINITION_ID_, ENDED_AT_ from CH_CASE where ENDED_AT_ >= ?"
@@ -44,10 +43,10 @@ record GrantedCaseQuery(Connection connection, DeploymentResourceCache files, Ma
     }
 
     private Grant toGrant(ClosedCase closed, Set<String> facts) {
-        Map<String, String> texts = CaseHistoryService.findTextVariables(connection, closed.root());
+        Map<String, String> texts = EngineTransaction.of(connection).history().findTextVariables(closed.root());
         Map<String, String> issued = new TreeMap<>();
         for (TemplateTask template :
-                files.process(closed.definition()).templates().values()) {
+                models.process(closed.definition()).templates().values()) {
             if (template instanceof IssueNumberTask issue && texts.containsKey(issue.numberIn())) {
                 issued.put(issue.register(), texts.get(issue.numberIn()));
             }

@@ -3,7 +3,7 @@ package org.chancery.features.city.engine.cases;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.city.api.CityCaseService.Access;
 
 /** Stores which case read which attributes of an entity, and for what purpose. */

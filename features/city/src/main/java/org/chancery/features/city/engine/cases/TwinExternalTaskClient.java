@@ -7,35 +7,31 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.TwinTopics;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.identity.ActorContext;
-import org.chancery.engine.model.DeploymentResourceCache;
-import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.CaseSubjectIds;
-import org.chancery.engine.persistence.PersonalFieldRepository;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.api.model.TwinTopics;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.CaseStore;
+import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.model.DeployedModels;
+import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.module.CaseRuntime;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Access;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.ledger.SubjectKeyStore;
-import org.operaton.bpm.engine.ExternalTaskService;
-import org.operaton.bpm.engine.externaltask.ExternalTask;
-import org.operaton.bpm.engine.externaltask.ExternalTaskQueryBuilder;
-import org.operaton.bpm.engine.externaltask.LockedExternalTask;
 
 /** Fetches and completes external tasks for the twin, which is an in-process worker. Thread-safe. */
 record TwinExternalTaskClient(
-        ExternalTaskService tasks,
-        DeploymentResourceCache files,
+        CaseRuntime runtime,
+        DeployedModels models,
         TransactionRunner transactions,
         SubjectKeyStore keys,
         String worker,
@@ -45,28 +41,16 @@ record TwinExternalTaskClient(
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     List<Job> fetchAndLock(Set<String> topics, Duration lockDuration, int limit) {
-        return asTwin(connection -> {
-            ExternalTaskQueryBuilder query = tasks.fetchAndLock(limit, worker);
-            topics.forEach(topic -> query.topic(topic, lockDuration.toMillis()).includeExtensionProperties());
-            return query.execute().stream().map(this::toJob).toList();
-        });
+        return asTwin(connection -> runtime.fetchAndLock(worker, topics, lockDuration, limit).stream().map(this::toJob).toList());
     }
 
-    private Job toJob(LockedExternalTask task) {
-        ProcessMetadata process = files.process(task.getProcessDefinitionId());
-        Map<String, Object> variables = new HashMap<>(task.getVariables());
+    private Job toJob(CaseRuntime.LockedTask task) {
+        ProcessMetadata process = models.process(task.definitionId());
+        Map<String, Object> variables = new HashMap<>(task.variables());
         if (!process.exOfficio()) {
-            variables.keySet().retainAll(process.workerInputs().getOrDefault(task.getActivityId(), Set.of()));
+            variables.keySet().retainAll(process.workerInputs().getOrDefault(task.element(), Set.of()));
         }
-        Map<String, String> properties = new HashMap<>(task.getExtensionProperties());
-        properties.entrySet().removeIf(property -> property.getKey() == null || property.getValue() == null);
-        return new Job(
-                task.getId(),
-                task.getTopicName(),
-                Objects.toString(task.getBusinessKey(), ""),
-                task.getActivityId(),
-                Collections.unmodifiableMap(variables),
-                Map.copyOf(properties));
+        return new Job(task.id(), task.topic(), task.caseNumber(), task.element(), Collections.unmodifiableMap(variables), task.properties());
     }
 
     void complete(Job job, Map<String, Object> results) {
@@ -86,13 +70,13 @@ record TwinExternalTaskClient(
                 recordAccess(connection, job, results.keySet());
             }
             if (results.get(CityCaseService.PLACE) instanceof String place) {
-                CaseRepository cases = new CaseRepository(connection);
+                CaseStore cases = EngineTransaction.of(connection).cases();
                 cases.findByNumber(job.caseNumber())
                         .filter(caseEntity -> caseEntity.isOpenedByTwin()
                                 && !caseEntity.title().equals(place))
                         .ifPresent(caseEntity -> cases.updateTitle(caseEntity.number(), place));
             }
-            tasks.complete(job.id(), worker, toVariables(plain));
+            runtime.completeTask(job.id(), worker, toVariables(plain));
             return job;
         });
     }
@@ -102,7 +86,7 @@ record TwinExternalTaskClient(
         keys.find(person)
                 .ifPresent(key -> results.forEach((field, value) -> {
                     if (value instanceof CityCaseService.PersonalValue it) {
-                        new PersonalFieldRepository(connection, keys)
+                        EngineTransaction.of(connection).personalFields(keys)
                                 .put(job.caseNumber(), field, person, key, it.text());
                     }
                 }));
@@ -113,7 +97,7 @@ record TwinExternalTaskClient(
     }
 
     private static CaseEntity requireCase(Connection connection, Job job) {
-        return new CaseRepository(connection)
+        return EngineTransaction.of(connection).cases()
                 .findByNumber(job.caseNumber())
                 .orElseThrow(() -> new EngineException.NotFound("case", job.caseNumber()));
     }
@@ -136,12 +120,7 @@ record TwinExternalTaskClient(
 
     void fail(Job job, String reason) {
         asTwin(connection -> {
-            ExternalTask task =
-                    tasks.createExternalTaskQuery().externalTaskId(job.id()).singleResult();
-            if (task != null) { // otherwise the case has taken another path
-                int retries = Objects.requireNonNullElse(task.getRetries(), MAX_ATTEMPTS) - 1;
-                tasks.handleFailure(job.id(), worker, reason, Math.max(retries, 0), RETRY_DELAY.toMillis());
-            }
+            runtime.failTask(job.id(), worker, reason, MAX_ATTEMPTS, RETRY_DELAY);
             return job;
         });
     }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.city.api.DeviceService.Device;
 
 /** Accesses the device table within one transaction. */

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineException.AlreadyDone;
-import org.chancery.engine.EngineException.NotFound;
-import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.SubjectErasure;
-import org.chancery.engine.erasure.SubjectErasureWorkflow;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEventRecorder;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException.AlreadyDone;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
+import org.chancery.engine.api.erasure.SubjectErasure;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.SubjectErasureWorkflow;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.city.api.HouseholdService;
 import org.chancery.ledger.Receipt;
 
@@ -35,9 +35,7 @@ public final class DefaultHouseholdService implements HouseholdService {
         this.transactions = context.transactions();
         this.clock = context.clock();
         this.keys = new TenancyKeyStore(transactions, context.keys());
-        this.erasures = new SubjectErasureWorkflow(
-                context,
-                "household",
+        this.erasures = context.newErasureWorkflow("household",
                 (event, target) -> describe(event, target.scope(), Integer.parseInt(target.item())));
     }
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.city.api.HouseholdKeyProvider.Key;
 import org.chancery.ledger.SubjectKeyStore;
 

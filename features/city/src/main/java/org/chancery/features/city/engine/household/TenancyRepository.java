@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.city.api.DeviceService;
 
 /** Stores each device's tenancies after the first. Scoped to one transaction. */

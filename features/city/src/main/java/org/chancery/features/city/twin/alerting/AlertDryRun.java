@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import org.chancery.engine.DecisionResult;
+import org.chancery.engine.api.model.DecisionResult;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.IngestFault;

@@ -1,6 +1,6 @@
 package org.chancery.features.city.twin.alerting;
 
-import static org.chancery.engine.Actor.TWIN;
+import static org.chancery.engine.api.Actor.TWIN;
 
 import java.time.Duration;
 import java.time.InstantSource;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.twin.TwinEvent;

@@ -1,6 +1,6 @@
 package org.chancery.features.city.twin.alerting;
 
-import static org.chancery.engine.Actor.TWIN;
+import static org.chancery.engine.api.Actor.TWIN;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,9 +15,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.chancery.engine.DaemonThreads;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.concurrent.DaemonThreads;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.KnowledgeGraph;
 import org.chancery.features.city.twin.TwinConfig;

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import org.chancery.engine.DecisionResult;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.DecisionResult;
 import org.chancery.features.city.twin.AlertEvidence;
 
 /**

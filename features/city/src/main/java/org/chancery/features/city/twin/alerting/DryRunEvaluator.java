@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.chancery.engine.DecisionResult;
+import org.chancery.engine.api.model.DecisionResult;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.TwinEvent;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

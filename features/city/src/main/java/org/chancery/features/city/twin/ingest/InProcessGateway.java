@@ -19,8 +19,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.chancery.engine.DaemonThreads;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.features.city.twin.DeviceUplink;
 
 /** An in-process device gateway. It follows docs/reference/device-protocol.md and reconnects automatically. */

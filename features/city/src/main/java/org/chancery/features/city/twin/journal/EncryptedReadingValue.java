@@ -5,7 +5,7 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.AesGcm;
+import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.features.city.api.HouseholdKeyProvider;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;

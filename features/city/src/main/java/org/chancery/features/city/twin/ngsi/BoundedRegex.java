@@ -4,7 +4,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.chancery.engine.LinearRegexCompiler;
+import org.chancery.engine.api.value.LinearRegexCompiler;
 
 /**
  * A client-supplied regular expression. RE2 never backtracks, so run time is bounded by text length times program size.

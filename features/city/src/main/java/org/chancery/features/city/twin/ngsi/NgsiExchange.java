@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.NgsiService.Response;
 import org.chancery.features.city.twin.TwinReadModel;

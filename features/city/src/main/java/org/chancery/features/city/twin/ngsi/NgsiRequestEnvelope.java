@@ -1,6 +1,6 @@
 package org.chancery.features.city.twin.ngsi;
 
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.twin.NgsiService;
 
 /**

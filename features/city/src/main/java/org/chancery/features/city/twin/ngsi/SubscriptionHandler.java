@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.twin.NgsiService.Response;
 import org.chancery.features.city.twin.ngsi.NgsiException.Kind;
 import org.chancery.features.city.twin.ngsi.NgsiSubscription.Stored;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.IngestFault;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.api.HouseholdKeyProvider;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TwinEvent;

@@ -10,7 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.DaemonThreads;
+import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.features.city.api.CityCaseService.Grant;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;

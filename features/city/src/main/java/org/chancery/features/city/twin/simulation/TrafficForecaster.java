@@ -17,7 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.engine.DaemonThreads;
+import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.features.city.twin.TrafficForecastService.Outcome;
 import org.chancery.features.city.twin.TrafficForecastService.Plan;
 import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;

@@ -3,7 +3,7 @@ package org.chancery.features.city.twin.workers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.TwinEvent;
 import org.chancery.features.city.twin.TwinJournal;

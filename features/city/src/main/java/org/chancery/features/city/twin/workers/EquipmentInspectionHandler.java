@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityServices;

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.chancery.engine.TwinTopics;
+import org.chancery.engine.api.model.TwinTopics;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Job;
 import org.chancery.features.city.twin.CityEntity;

@@ -2,7 +2,7 @@ package org.chancery.features.city.twin.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.Actor.TWIN;
+import static org.chancery.engine.api.Actor.TWIN;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -20,11 +20,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.console.ManuallySetClock;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.bundle.ServiceBundle;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;

@@ -9,10 +9,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.DecisionResult;
-import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
+import org.chancery.engine.api.model.DecisionResult;
 import org.chancery.engine.expression.DmnDecision;
 import org.chancery.engine.expression.DmnModel;
+import org.chancery.engine.expression.StandaloneDecisionEvaluator;
 import org.chancery.ledger.Sha256;
 import org.chancery.processes.ShippedPacks;
 

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor.Role;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.twin.NgsiService;
 import org.chancery.features.city.twin.NgsiService.Response;
 import tools.jackson.core.json.JsonReadFeature;

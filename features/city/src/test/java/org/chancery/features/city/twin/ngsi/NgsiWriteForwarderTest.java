@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.cluster.LeaderForwarder;
 import org.chancery.engine.fixtures.FakeClusterMessaging;
 import org.chancery.features.city.twin.TwinFixture;

@@ -6,7 +6,7 @@ import static org.chancery.features.city.twin.ngsi.NgsiBrokerFixture.reading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.chancery.engine.Actor.Role;
+import org.chancery.engine.api.Actor.Role;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;

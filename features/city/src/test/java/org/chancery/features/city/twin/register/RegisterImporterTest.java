@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.city.api.CityCaseService.Grant;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityState;

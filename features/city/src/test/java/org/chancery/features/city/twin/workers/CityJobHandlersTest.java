@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.console.ManuallySetClock;
-import org.chancery.engine.TwinTopics;
+import org.chancery.engine.api.model.TwinTopics;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.api.CityCaseService.Job;

@@ -6,10 +6,10 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.expression.FeelExpression;
-import org.chancery.engine.value.CanonicalJson;
-import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.value.CanonicalJson;
+import org.chancery.engine.api.value.CaseValueCodec;
+import org.chancery.engine.spi.expression.CompiledExpression;
 import org.chancery.features.registers.conformance.WitnessState.Rules;
 import org.chancery.ledger.Sha256;
 
@@ -59,7 +59,7 @@ record OpenEntryChecker(WitnessState state, Rules rules, String register, String
 
     private static boolean holds(String condition, Map<Object, Object> scope) {
         try {
-            return Boolean.TRUE.equals(FeelExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
+            return Boolean.TRUE.equals(CompiledExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
         } catch (EngineException.NotPermitted unusable) {
             return false;
         }

@@ -2,8 +2,8 @@ package org.chancery.features.registers.conformance;
 
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.conformance.ConformanceExtension;
-import org.chancery.engine.conformance.ModuleChecker;
+import org.chancery.engine.spi.conformance.ConformanceExtension;
+import org.chancery.engine.spi.conformance.ModuleChecker;
 
 /** Connects registers to the conformance checker. */
 public final class RegisterConformance implements ConformanceExtension {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.chancery.engine.conformance.ModuleChecker.Event;
-import org.chancery.engine.conformance.ModuleChecker.Task;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.conformance.ModuleChecker.Event;
+import org.chancery.engine.spi.conformance.ModuleChecker.Task;
 import org.chancery.features.registers.conformance.WitnessState.Rules;
 
 /** Checks that each register task of one record has the one event that its model and the register's state require. */

@@ -13,12 +13,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.expression.FeelExpression;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.expression.CompiledExpression;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 import org.chancery.features.registers.RegisterLoadService;
@@ -160,7 +160,7 @@ final class DeclarationParser {
     private static boolean predicatesFit(DocumentType type) {
         return type.predicates().size() <= MAX_PREDICATES
                 && type.predicates().values().stream()
-                        .flatMap(condition -> FeelExpression.parse(condition).requiredNames().stream())
+                        .flatMap(condition -> CompiledExpression.parse(condition).requiredNames().stream())
                         .allMatch(name ->
                                 name.equals(DocumentType.TODAY) || type.fields().contains(name));
     }
@@ -209,7 +209,7 @@ final class DeclarationParser {
         }
         declaration.invariants().values().stream()
                 .flatMap(condition ->
-                        new TreeSet<>(FeelExpression.parse(condition).requiredNames()).stream())
+                        new TreeSet<>(CompiledExpression.parse(condition).requiredNames()).stream())
                 .filter(name -> !name.equals(PREVIOUS))
                 .forEach(name -> require(
                         declaration

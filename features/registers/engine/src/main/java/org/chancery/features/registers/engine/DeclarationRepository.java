@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import org.chancery.engine.Actor;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.registers.RegisterDeclaration;
 
 /** Accesses the deployed declarations. */

@@ -4,15 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.ErasureService.LegalBasis;
-import org.chancery.engine.SubjectErasure;
-import org.chancery.engine.SubjectErasure.Target;
-import org.chancery.engine.documents.JointKey;
-import org.chancery.engine.erasure.SubjectErasureWorkflow;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
+import org.chancery.engine.api.erasure.SubjectErasure;
+import org.chancery.engine.api.erasure.SubjectErasure.Target;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.SubjectErasureWorkflow;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
+import org.chancery.engine.spi.privacy.JointKey;
 import org.chancery.features.registers.EntryErasureService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.ledger.Receipt;
@@ -26,7 +26,7 @@ final class DefaultEntryErasureService implements EntryErasureService {
     DefaultEntryErasureService(ModuleContext context) {
         this.context = context;
         this.erasures =
-                new SubjectErasureWorkflow(context, "entry", (event, target) -> event.with("register", target.scope()));
+                context.newErasureWorkflow("entry", (event, target) -> event.with("register", target.scope()));
     }
 
     @Override

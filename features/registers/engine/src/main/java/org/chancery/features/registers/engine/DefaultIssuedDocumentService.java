@@ -13,16 +13,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.disclosure.DisclosureGate;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService;
@@ -48,7 +47,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                         .findByHolder(actor.personId(), Math.max(offset, 0), Math.clamp(limit, 0, 100)).stream()
                                 .map(stored -> new OwnDocument(
                                         stored.caseNumber(),
-                                        new CaseRepository(connection)
+                                        EngineTransaction.of(connection).cases()
                                                 .findByNumber(stored.caseNumber())
                                                 .orElseThrow()
                                                 .title(),
@@ -198,8 +197,8 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
 
     private static boolean isHolder(Connection connection, Actor actor, Stored stored) {
         Optional<String> holder = stored.party().isPresent()
-                ? stored.party().map(new PartyRepository(connection).findJoined(stored.caseNumber())::get)
-                : new CaseRepository(connection)
+                ? stored.party().map(EngineTransaction.of(connection).parties().findJoined(stored.caseNumber())::get)
+                : EngineTransaction.of(connection).cases()
                         .findByNumber(stored.caseNumber())
                         .map(CaseEntity::applicant);
         return holder.equals(Optional.of(actor.personId()));
@@ -218,7 +217,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         DataRequest request = new EntryRequests(
                         declared(connection, stored).declaration(), DataRequest.Reader.of(reader), Channel.CERTIFICATE)
                 .of(issuedVersion(connection, stored), fields)
-                .forCase(new CaseRepository(connection).findByNumber(stored.caseNumber()));
+                .forCase(EngineTransaction.of(connection).cases().findByNumber(stored.caseNumber()));
         Set<String> refused = session.request(request.withItem(stored.key())).keySet();
         return toDocument(
                 connection,

@@ -17,16 +17,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.AccountService;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.disclosure.DisclosureGate;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.value.CanonicalJson;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.value.CanonicalJson;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.engine.DeclarationRepository.Declared;
@@ -217,7 +216,6 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     @Override
     public List<OwnEntry> listOwn(Actor actor) {
         return context.shard()
-                .replicas()
                 .main()
                 .services()
                 .service(AccountService.class)
@@ -291,9 +289,9 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     public String statusExtract(Actor actor, String caseNumber) {
         String status = context.cases().summary(actor, caseNumber).status().name();
         String pseudonym = context.transactions()
-                .run(connection -> new CaseRepository(connection)
+                .run(connection -> EngineTransaction.of(connection).cases()
                         .findByNumber(caseNumber)
-                        .flatMap(found -> new CaseLeafRepository(connection).pseudonym(found.rootId()))
+                        .flatMap(found -> EngineTransaction.of(connection).leaves().pseudonym(found.rootId()))
                         .orElseThrow());
         StateMap.Proof proof = awaitProof(
                 StateMap.STATUSES,

@@ -14,17 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineConfig;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineException.InvalidInput.Problem;
-import org.chancery.engine.expression.FeelExpression;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.form.FormInputValidator;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.value.CaseValueCodec;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.EngineException.InvalidInput.Problem;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.value.CaseValueCodec;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.expression.CompiledExpression;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.form.FormInputValidator;
+import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService.Change;
 
@@ -182,7 +183,7 @@ record EntryFactory(
                         field.key(),
                         source.isEmpty()
                                 ? new PersonalValue.Encrypted(new byte[0], "")
-                                : PersonalValue.Store.current().orElseThrow().encrypt(typed));
+                                : EngineTransaction.encrypt(typed));
             }
         } else {
             values.put(field.key(), CaseValues.normalize(value));
@@ -213,7 +214,7 @@ record EntryFactory(
 
     static boolean holds(String condition, Map<String, Object> scope) {
         try {
-            return Boolean.TRUE.equals(FeelExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
+            return Boolean.TRUE.equals(CompiledExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
         } catch (EngineException.NotPermitted unusableValues) {
             return false;
         }

@@ -14,10 +14,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.registers.RegisterDeclaration;
-import org.operaton.bpm.engine.OptimisticLockingException;
 
 /**
  * Accesses one register's versions, indexes and holds. Whoever writes, or relies on a read, must {@link #lock} first. The
@@ -58,7 +58,7 @@ record EntryRepository(Connection connection, String register) {
         }
     }
 
-    /** @throws OptimisticLockingException if the transaction must be retried */
+    /** @throws RuntimeException a {@linkplain EngineTransaction#conflict conflict} if the transaction must be retried */
     void lock(String key) {
         lock(stripe(key), stripe(key));
     }
@@ -78,7 +78,7 @@ record EntryRepository(Connection connection, String register) {
             query.executeQuery().close();
         } catch (SQLException e) {
             if (e instanceof SQLTimeoutException || LOCK_CONFLICTS.contains(String.valueOf(e.getSQLState()))) {
-                throw new OptimisticLockingException("an entry of " + register + " is locked");
+                throw EngineTransaction.conflict("an entry of " + register + " is locked");
             }
             throw Jdbc.translate(e);
         }

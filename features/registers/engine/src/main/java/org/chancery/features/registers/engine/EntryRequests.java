@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.FieldValidator;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.documents.JointKey;
-import org.chancery.engine.form.FormField;
+import org.chancery.engine.api.bundle.FieldValidator;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.privacy.JointKey;
 import org.chancery.features.registers.RegisterDeclaration;
 
 /** Describes a register's fields to the {@link DisclosureGate}. Used within one engine command. */

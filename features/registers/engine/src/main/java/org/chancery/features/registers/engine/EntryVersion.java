@@ -8,11 +8,12 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.value.CanonicalJson;
-import org.chancery.engine.value.CaseValueCodec;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.CanonicalJson;
+import org.chancery.engine.api.value.CaseValueCodec;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 import org.chancery.features.registers.RegisterService.Change;
 import org.chancery.ledger.Sha256;
@@ -76,7 +77,7 @@ record EntryVersion(
     Optional<Object> read(String field) {
         try {
             return Optional.ofNullable(personal.get(field))
-                    .map(PersonalValue.Store.current().orElseThrow()::decrypt)
+                    .map(EngineTransaction::decrypt)
                     .map(PersonalValue::value)
                     .or(() -> Optional.ofNullable(values.get(field)));
         } catch (EngineException.NotPermitted erased) {

@@ -7,10 +7,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 
 /** Accesses issued documents. They hold no values, only a reference to a version of an entry. */
@@ -48,16 +47,16 @@ record IssuedDocumentRepository(Connection connection) {
     }
 
     Optional<Stored> find(String code) {
-        CaseArchive.of(connection)
+        EngineTransaction.of(connection).projection()
                 .queryWithDatabase(
                         source -> Jdbc.strings(source, "select CASE_ from CH_ISSUED_DOCUMENT where CODE_ = ?", code))
-                .forEach(new CaseRepository(connection)::findByNumber);
+                .forEach(EngineTransaction.of(connection).cases()::findByNumber);
         return Jdbc.first(
                 connection, "select * from CH_ISSUED_DOCUMENT where CODE_ = ?", IssuedDocumentRepository::read, code);
     }
 
     List<Stored> findByCase(String caseNumber) {
-        new CaseRepository(connection).findByNumber(caseNumber); // it may be archived
+        EngineTransaction.of(connection).cases().findByNumber(caseNumber); // it may be archived
         return Jdbc.query(
                 connection,
                 "select * from CH_ISSUED_DOCUMENT where CASE_ = ? order by ISSUED_ON_, VERSION_, TYPE_, CODE_ limit 100",
@@ -66,7 +65,7 @@ record IssuedDocumentRepository(Connection connection) {
     }
 
     List<Stored> findByHolder(String personId, int offset, int limit) {
-        List<Map.Entry<String, String>> casesByCode = CaseArchive.of(connection)
+        List<Map.Entry<String, String>> casesByCode = EngineTransaction.of(connection).projection()
                 .query(projection -> Jdbc.query(
                         projection,
                         "select d.CODE_, d.CASE_ from (select NUMBER_, '' as PARTY_ from CH_CASE where APPLICANT_ = ?"
@@ -79,7 +78,7 @@ record IssuedDocumentRepository(Connection connection) {
                         personId,
                         limit,
                         offset));
-        new CaseRepository(connection)
+        EngineTransaction.of(connection).cases()
                 .loadAll(casesByCode.stream().map(Map.Entry::getValue).toList());
         return casesByCode.stream()
                 .flatMap(document -> find(document.getKey()).stream())

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.ModelFiles;
-import org.chancery.engine.form.FormField;
-import org.chancery.engine.form.FormInputValidator;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.model.DeploymentExtension.Pack;
-import org.chancery.engine.model.DeploymentExtension.Task;
-import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.form.FormInputValidator;
+import org.chancery.engine.spi.model.DeploymentExtension.Pack;
+import org.chancery.engine.spi.model.DeploymentExtension.Task;
+import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.engine.DeclarationRepository.Declared;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
  * Checks a pack's declarations and register tasks, and stores the declarations. A changed declaration is refused if it
@@ -289,6 +289,6 @@ final class RegisterDeployer {
     }
 
     private static Instant now() {
-        return ClockUtil.getCurrentTime().toInstant();
+        return EngineTransaction.now();
     }
 }

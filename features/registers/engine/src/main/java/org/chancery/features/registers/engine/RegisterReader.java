@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.FieldValidator;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.ledger.SubjectKeyStore;
 

@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.EngineServices;
-import org.chancery.engine.scenario.ScenarioActors;
-import org.chancery.engine.scenario.ScenarioAssertion;
-import org.chancery.engine.scenario.ScenarioDriver;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.scenario.ScenarioScript.Line;
-import org.chancery.engine.scenario.ScenarioValueCodec;
-import org.chancery.engine.scenario.SentenceWording;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.scenario.ScenarioActors;
+import org.chancery.engine.spi.scenario.ScenarioAssertion;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.scenario.ScenarioLine;
+import org.chancery.engine.spi.scenario.ScenarioValueCodec;
+import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterLoadService;
@@ -49,19 +49,19 @@ public final class RegisterSentences {
             new Sentence(
                     new SentenceWording("the document <type> is <validity>", "文书 <类型> 的效力是 <效力>"),
                     false,
-                    (line, run) -> assertValidity(line, run.driver())));
+                    (line, scenario) -> assertValidity(line, scenario)));
 
     private RegisterSentences() {}
 
     private static Sentence sentence(
-            String english, String chinese, boolean isAction, BiConsumer<Line, EngineServices> step) {
+            String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
         return new Sentence(
                 new SentenceWording(english, chinese),
                 isAction,
-                (line, run) -> step.accept(line, run.driver().environment()));
+                step);
     }
 
-    private static void load(Line line, EngineServices services) {
+    private static void load(ScenarioLine line, EngineServices services) {
         RegisterDeclaration register = declaration(line, services);
         Map<String, String> cells = new HashMap<>();
         ScenarioValueCodec.toVariables(line.values())
@@ -90,20 +90,19 @@ public final class RegisterSentences {
         loads.approve(ScenarioActors.named(register.custodian() + "#2"), load);
     }
 
-    private static void assertValidity(Line line, ScenarioDriver driver) {
+    private static void assertValidity(ScenarioLine line, ScenarioContext scenario) {
         ScenarioAssertion.assertEqual(
                 List.of(line.enumArgument(1, IssuedDocumentService.Validity.class)),
-                driver
-                        .environment()
+                scenario
                         .service(IssuedDocumentService.class)
-                        .list(ScenarioActors.APPLICANT, driver.currentCase().number())
+                        .list(ScenarioActors.APPLICANT, scenario.caseNumber())
                         .stream()
                         .filter(document -> document.type().equals(line.argument(0)))
                         .map(IssuedDocumentService.IssuedDocument::validity)
                         .toList());
     }
 
-    private static void assertValue(Line line, EngineServices services, Optional<LocalDate> day, int fieldArgument) {
+    private static void assertValue(ScenarioLine line, EngineServices services, Optional<LocalDate> day, int fieldArgument) {
         String field = line.argument(fieldArgument);
         Optional<Object> value = find(line, services, day)
                 .filter(entry -> !entry.closed())
@@ -116,7 +115,7 @@ public final class RegisterSentences {
                 line.argument(fieldArgument + 1), value.map(CaseValues::toText).orElse("nothing"));
     }
 
-    private static BiConsumer<Line, EngineServices> assertState(String expected) {
+    private static BiConsumer<ScenarioLine, ScenarioContext> assertState(String expected) {
         return (line, services) -> ScenarioAssertion.assertEqual(
                 expected,
                 find(line, services, Optional.empty())
@@ -124,19 +123,19 @@ public final class RegisterSentences {
                         .orElse("absent"));
     }
 
-    private static BiConsumer<Line, EngineServices> assertHeld(boolean expected) {
+    private static BiConsumer<ScenarioLine, ScenarioContext> assertHeld(boolean expected) {
         return (line, services) -> ScenarioAssertion.assertEqual(
                 expected, services.service(RegisterService.class).isHeld(AUDITOR, line.argument(0), line.argument(1)));
     }
 
-    private static Optional<Entry> find(Line line, EngineServices services, Optional<LocalDate> day) {
+    private static Optional<Entry> find(ScenarioLine line, EngineServices services, Optional<LocalDate> day) {
         Actor custodian = ScenarioActors.named(declaration(line, services).custodian());
         RegisterService registers = services.service(RegisterService.class);
         String key = registers.locate(custodian, line.argument(0), line.argument(1));
         return registers.find(custodian, line.argument(0), key, day, Optional.empty());
     }
 
-    private static RegisterDeclaration declaration(Line line, EngineServices services) {
+    private static RegisterDeclaration declaration(ScenarioLine line, EngineServices services) {
         return services.service(RegisterService.class)
                 .get(AUDITOR, line.argument(0))
                 .declaration();

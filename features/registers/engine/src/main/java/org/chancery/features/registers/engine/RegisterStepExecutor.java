@@ -14,19 +14,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.chancery.engine.AesGcm;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.EngineException.InvalidInput;
-import org.chancery.engine.cases.ServiceTaskContext;
-import org.chancery.engine.disclosure.DataRequest;
-import org.chancery.engine.disclosure.DataRequest.Channel;
-import org.chancery.engine.documents.PersonalValueSession;
-import org.chancery.engine.gate.BusinessTransition;
-import org.chancery.engine.gate.PersonalValue;
-import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.persistence.PartyRepository;
-import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
-import org.chancery.engine.value.CaseValues;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.disclosure.DataRequest.Channel;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.privacy.PersonalValue;
+import org.chancery.engine.spi.privacy.ShardScopedSubjectKeyStore;
+import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService.Change;
 import org.chancery.ledger.SubjectKeyStore;
@@ -71,7 +69,7 @@ final class RegisterStepExecutor {
     private <T> T read(Function<Connection, T> query) {
         return context.shard().isMain()
                 ? query.apply(context.connection())
-                : context.shard().replicas().main().read(query);
+                : context.shard().main().read(query);
     }
 
     private SubjectKeyStore mainKeys() {
@@ -122,7 +120,7 @@ final class RegisterStepExecutor {
         new TreeMap<>(task.personalValues())
                 .forEach(
                         (variable, field) -> entry.map(found -> found.personal().get(field))
-                                .map(PersonalValue.Store.current().orElseThrow()::decrypt)
+                                .map(EngineTransaction::decrypt)
                                 .ifPresentOrElse(
                                         value -> context.setPersonalVariable(variable, value),
                                         () -> context.setVariable(variable, null)));
@@ -153,7 +151,7 @@ final class RegisterStepExecutor {
         record(context.transitions().newTransition("entry-read").with("register", task.register()));
         new TreeMap<>(task.personalValues()).forEach((variable, field) -> {
             Object value = Optional.ofNullable(stored.get(field))
-                    .map(encrypted -> PersonalValueSession.open(mainKeys(), encrypted)
+                    .map(encrypted -> encrypted.decrypt(mainKeys())
                             .orElseThrow(() -> new EngineException.NotCurrent(null))) // an erased entry is not found
                     .map(PersonalValue::value)
                     .orElse(null);
@@ -172,7 +170,7 @@ final class RegisterStepExecutor {
                         .discloseToStep(
                                 context.connection(),
                                 request.forCase(
-                                        new CaseRepository(context.connection()).findByNumber(context.caseNumber())))
+                                        EngineTransaction.of(context.connection()).cases().findByNumber(context.caseNumber())))
                         .isEmpty();
     }
 
@@ -200,7 +198,7 @@ final class RegisterStepExecutor {
         RegisterDeclaration.DocumentType type =
                 task.document().flatMap(declaration::document).orElseThrow(() -> rejection("register.no-right"));
         task.party()
-                .filter(party -> !new PartyRepository(context.connection())
+                .filter(party -> !EngineTransaction.of(context.connection()).parties()
                         .findJoined(context.caseNumber())
                         .containsKey(party))
                 .ifPresent(party -> {

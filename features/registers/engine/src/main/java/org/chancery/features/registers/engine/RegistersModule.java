@@ -5,24 +5,24 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.EngineServices;
-import org.chancery.engine.form.LookupExtension;
-import org.chancery.engine.gate.OfficeZone;
-import org.chancery.engine.model.DeploymentExtension;
-import org.chancery.engine.model.DeploymentExtension.Pack;
-import org.chancery.engine.module.ModuleContext;
-import org.chancery.engine.module.ServiceExtension;
-import org.chancery.engine.persistence.CaseEntity;
-import org.chancery.engine.persistence.CaseExtension;
-import org.chancery.engine.persistence.CaseTable;
-import org.chancery.engine.release.CertificateExtension;
-import org.chancery.engine.scenario.ScenarioExtension;
-import org.chancery.engine.scenario.ScenarioExtension.Sentence;
-import org.chancery.engine.template.TaskTemplate;
-import org.chancery.engine.template.TemplateExtension;
-import org.chancery.engine.template.TemplateProperties;
-import org.chancery.engine.template.TemplateTask;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.spi.cases.CaseTable;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.form.LookupExtension;
+import org.chancery.engine.spi.model.DeploymentExtension;
+import org.chancery.engine.spi.model.DeploymentExtension.Pack;
+import org.chancery.engine.spi.module.CertificateExtension;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.scenario.ScenarioExtension;
+import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateExtension;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.registers.EntryErasureService;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
@@ -30,8 +30,6 @@ import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.StateProofService;
 import org.chancery.features.registers.conformance.RegisterConformance;
-import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /** Connects registers to the engine. */
 public final class RegistersModule
@@ -116,13 +114,13 @@ public final class RegistersModule
     }
 
     @Override
-    public void onCaseEnded(Connection connection, CaseEntity ended, ExecutionEntity instance) {
+    public void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {
         EntryRepository.releaseAll(connection, ended.number());
     }
 
     @Override
     public boolean contains(Connection main, String register, String key) {
-        LocalDate today = LocalDate.ofInstant(ClockUtil.getCurrentTime().toInstant(), OfficeZone.current());
+        LocalDate today = LocalDate.ofInstant(EngineTransaction.now(), EngineTransaction.zone());
         return new EntryRepository(main, register)
                 .find(key, today, Optional.empty())
                 .filter(entry -> !entry.closed())

@@ -3,9 +3,9 @@ package org.chancery.features.reports.engine.processmining;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
-import org.chancery.engine.routing.CrossShardService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.spi.shard.CrossShardService;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.ProcessMiningService;
 

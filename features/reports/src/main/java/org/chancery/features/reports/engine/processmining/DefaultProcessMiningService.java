@@ -9,12 +9,11 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
-import org.chancery.engine.gate.ParsedRecord;
-import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.model.DeployedModels;
+import org.chancery.engine.spi.record.ParsedRecord;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.ProcessMiningService;
 import org.chancery.features.reports.engine.processmining.EndedCaseQuery.EndedCase;
@@ -25,14 +24,14 @@ import org.chancery.ledger.Ledger;
 /**
  * Reads the case histories of one shard on demand.
  *
- * @param privatePartReader decrypts a leaf's private part
+ * @param parser reads a leaf with its private values
  */
 public record DefaultProcessMiningService(
         String shard,
         Ledger ledger,
-        Function<Leaf, Optional<PrivatePart>> privatePartReader,
+        Function<Leaf, ParsedRecord> parser,
         TransactionRunner transactions,
-        DefaultModelService models)
+        DeployedModels models)
         implements ProcessMiningService {
 
     /**
@@ -60,7 +59,7 @@ public record DefaultProcessMiningService(
 
     /** Returns the query for a selection; empty if the version does not exist. */
     private Optional<EndedCaseQuery> query(Actor actor, Selection selection) {
-        StatisticsScope scope = transactions.run(connection -> StatisticsScope.of(actor));
+        StatisticsScope scope = transactions.run(connection -> StatisticsScope.of(connection, actor));
         return Optional.ofNullable(definitions(selection.service()).get(selection.sha256()))
                 .map(definitions -> new EndedCaseQuery(definitions, selection.ended(), scope));
     }
@@ -71,7 +70,7 @@ public record DefaultProcessMiningService(
                 .run(connection -> Jdbc.query(
                         connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), service))
                 .stream()
-                .collect(Collectors.groupingBy(models.files()::modelHash));
+                .collect(Collectors.groupingBy(models::modelHash));
     }
 
     private void streamHistories(EndedCaseQuery cases, String service, Predicate<CaseHistory> reader) {
@@ -100,14 +99,14 @@ public record DefaultProcessMiningService(
                 ? cache.computeIfAbsent(
                         model,
                         hash -> MiningModel.of(
-                                models.files().process(definitions.get(hash).getFirst())))
+                                models.process(definitions.get(hash).getFirst())))
                 : MiningModel.NONE;
     }
 
     /** Filters by case, because one record may cover several. */
     private Optional<CaseHistory> readHistory(EndedCase ended, CaseHistoryBuilder builder, StatisticsScope scope) {
         for (long entry : ended.entries()) {
-            ParsedRecord record = new ParsedRecord(ledger.leaf(entry), privatePartReader);
+            ParsedRecord record = parser.apply(ledger.leaf(entry));
             record.transitions().stream()
                     .filter(transition -> transition.inherited("case").equals(ended.pseudonym()))
                     .forEach(builder::add);

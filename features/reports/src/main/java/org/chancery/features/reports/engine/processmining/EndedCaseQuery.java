@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.cases.CaseLeafIndex;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.reports.api.StatisticsService.Period;
 import org.chancery.features.reports.engine.statistics.StatisticsScope;
 
@@ -24,7 +24,7 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
     long count(Connection connection) {
         List<Object> values = new ArrayList<>();
         String sql = "select count(*)" + fromClause(period.from().toEpochMilli(), values);
-        return CaseArchive.of(connection)
+        return EngineTransaction.of(connection).projection()
                 .query(projection -> Jdbc.query(projection, sql, row -> row.getLong(1), values.toArray()))
                 .getFirst();
     }
@@ -35,8 +35,8 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
         String sql = "select ENDED_AT_, NUMBER_, ROOT_ID_" + fromClause(at, values)
                 + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit " + size;
         values.addAll(List.of(at, number));
-        CaseLeafRepository leaves = new CaseLeafRepository(connection);
-        return CaseArchive.of(connection)
+        CaseLeafIndex leaves = EngineTransaction.of(connection).leaves();
+        return EngineTransaction.of(connection).projection()
                 .query(projection -> Jdbc.query(
                         projection,
                         sql,

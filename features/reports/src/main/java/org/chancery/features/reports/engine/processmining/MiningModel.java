@@ -3,8 +3,8 @@ package org.chancery.features.reports.engine.processmining;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.model.ModelStep;
-import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.spi.model.ModelStep;
+import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.features.reports.api.CaseHistory.Kind;
 import org.chancery.features.reports.api.CaseHistory.Step;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.CaseHistory.Kind;
 import org.chancery.features.reports.api.ProcessMiningService;

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.ProcessMiningService.Analysis;
 import org.chancery.features.reports.api.ProcessMiningService.Variant;

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.features.reports.api.DurationHistogram.Bucket;
 import org.chancery.features.reports.api.StatisticsService.ClosedCases;
@@ -60,7 +60,7 @@ record CaseStatisticsQuery(Connection connection, StatisticsScope scope) {
     List<ClosedCases> countClosed(Period period) {
         List<Object> values = new ArrayList<>(List.of(period.from(), period.until()));
         String sql = CLOSED.formatted(DurationBuckets.bucketOf(MILLIS), MILLIS, scope.caseCondition(values));
-        return StatisticsMerger.mergeClosed(CaseArchive.of(connection)
+        return StatisticsMerger.mergeClosed(EngineTransaction.of(connection).projection()
                 .query(projection -> Jdbc.query(projection, sql, CaseStatisticsQuery::mapBucket, values.toArray()))
                 .stream());
     }

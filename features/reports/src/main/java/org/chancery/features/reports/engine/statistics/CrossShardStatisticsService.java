@@ -3,8 +3,8 @@ package org.chancery.features.reports.engine.statistics;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.routing.CrossShardService;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.shard.CrossShardService;
 import org.chancery.features.reports.api.StatisticsService;
 
 /** Aggregates the statistics of all running shards. */

@@ -4,22 +4,22 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.chancery.engine.Actor;
-import org.chancery.engine.model.DefaultModelService;
-import org.chancery.engine.model.ModelStep;
-import org.chancery.engine.model.ProcessMetadata;
-import org.chancery.engine.persistence.Jdbc;
-import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.model.DeployedModels;
+import org.chancery.engine.spi.model.ModelStep;
+import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.reports.api.StatisticsService;
 
 /** Computes the statistics of one shard on demand. Nothing is cached, so they always match the rows. */
 public final class DefaultStatisticsService implements StatisticsService {
 
     private final TransactionRunner transactions;
-    private final DefaultModelService models;
+    private final DeployedModels models;
     private final Clock clock;
 
-    public DefaultStatisticsService(TransactionRunner transactions, DefaultModelService models, Clock clock) {
+    public DefaultStatisticsService(TransactionRunner transactions, DeployedModels models, Clock clock) {
         this.transactions = transactions;
         this.models = models;
         this.clock = clock;
@@ -28,17 +28,17 @@ public final class DefaultStatisticsService implements StatisticsService {
     /** Several definitions share a model file if only a form or a text changed. */
     @Override
     public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
-        StatisticsScope scope = transactions.run(connection -> StatisticsScope.of(actor));
+        StatisticsScope scope = transactions.run(connection -> StatisticsScope.of(connection, actor));
         List<String> definitions = transactions.run(connection -> Jdbc.query(
                 connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
         return StatisticsMerger.mergeSteps(definitions.stream()
-                .filter(definition -> models.files().modelHash(definition).equals(sha256))
+                .filter(definition -> models.modelHash(definition).equals(sha256))
                 .flatMap(definition -> steps(scope, definition, ended)));
     }
 
     /** Uses one transaction per step, so that no connection is held for long. */
     private Stream<Step> steps(StatisticsScope scope, String definition, Period ended) {
-        ProcessMetadata process = models.files().process(definition);
+        ProcessMetadata process = models.process(definition);
         List<ModelStep> steps = process.activitiesAndEvents()
                 .filter(step -> scope.includesStep(process.taskGroups().getOrDefault(step.id(), Set.of())))
                 .toList();
@@ -50,12 +50,12 @@ public final class DefaultStatisticsService implements StatisticsService {
     @Override
     public List<OpenCases> openCases(Actor actor) {
         return transactions.run(connection ->
-                new CaseStatisticsQuery(connection, StatisticsScope.of(actor)).countOpen(clock.instant()));
+                new CaseStatisticsQuery(connection, StatisticsScope.of(connection, actor)).countOpen(clock.instant()));
     }
 
     @Override
     public List<ClosedCases> closedCases(Actor actor, Period period) {
         return transactions.run(
-                connection -> new CaseStatisticsQuery(connection, StatisticsScope.of(actor)).countClosed(period));
+                connection -> new CaseStatisticsQuery(connection, StatisticsScope.of(connection, actor)).countClosed(period));
     }
 }

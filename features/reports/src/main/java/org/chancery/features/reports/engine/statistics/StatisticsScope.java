@@ -1,15 +1,16 @@
 package org.chancery.features.reports.engine.statistics;
 
+import java.sql.Connection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Actor.Role;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.persistence.WorkScope;
-import org.chancery.engine.task.ActorAuthority;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.WorkScope;
 
 /**
  * The cases and steps for which a user may see statistics.
@@ -18,13 +19,13 @@ import org.chancery.engine.task.ActorAuthority;
  */
 public record StatisticsScope(Optional<WorkScope> workScope) {
 
-    /** Requires a transaction. */
-    public static StatisticsScope of(Actor actor) {
+    
+    public static StatisticsScope of(Connection connection, Actor actor) {
         if (actor.hasAnyRole(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR)) {
             return new StatisticsScope(Optional.empty());
         }
         if (actor.hasRole(Role.SUPERVISOR)) {
-            return new StatisticsScope(Optional.of(ActorAuthority.of(actor).own()));
+            return new StatisticsScope(Optional.of(EngineTransaction.of(connection).workScopeOf(actor)));
         }
         throw new EngineException.NotPermitted("statistics.roles", Map.of());
     }

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.chancery.engine.model.ModelStep;
-import org.chancery.engine.persistence.CaseArchive;
-import org.chancery.engine.persistence.CaseHistoryService;
-import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.model.ModelStep;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.reports.api.DurationHistogram;
 import org.chancery.features.reports.api.DurationHistogram.Bucket;
 import org.chancery.features.reports.api.StatisticsService.CurrentLoad;
@@ -51,8 +50,8 @@ final class StepStatisticsQuery {
     }
 
     private Map<String, Long> countOverdue(Connection connection, List<ModelStep> steps, Instant now) {
-        String from = CaseHistoryService.steps() + " and END_TIME_ is null and START_TIME_ < ?";
-        return CaseArchive.of(connection).query(projection -> {
+        String from = EngineTransaction.of(connection).history().stepsSql() + " and END_TIME_ is null and START_TIME_ < ?";
+        return EngineTransaction.of(connection).projection().query(projection -> {
             Map<String, Long> counts = new HashMap<>();
             steps.forEach(step -> step.target()
                     .ifPresent(target -> counts.putAll(
@@ -111,13 +110,13 @@ final class StepStatisticsQuery {
         String millis = DurationBuckets.nonNegative("(END_TIME_ - START_TIME_) / 1000");
         long target = step.target().map(Duration::toMillis).orElse(Long.MAX_VALUE);
         String groups =
-                CaseHistoryService.CANCELLED + ", " + millis + " > " + target + ", " + DurationBuckets.bucketOf(millis);
+                EngineTransaction.of(connection).history().cancelledSql() + ", " + millis + " > " + target + ", " + DurationBuckets.bucketOf(millis);
         List<Object> values =
                 new ArrayList<>(List.of(definition, step.id(), micros(period.from()), micros(period.until())));
         String sql = "select " + groups + ", count(*), max(" + millis + ") from "
-                + CaseHistoryService.steps() + " and END_TIME_ >= ? and END_TIME_ < ?"
+                + EngineTransaction.of(connection).history().stepsSql() + " and END_TIME_ >= ? and END_TIME_ < ?"
                 + scope.activityCondition(ROOT, values) + " group by " + groups;
-        return CaseArchive.of(connection)
+        return EngineTransaction.of(connection).projection()
                 .query(projection -> Jdbc.query(projection, sql, StepStatisticsQuery::mapRow, values.toArray()));
     }
 

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.engine.gate.ParsedTransition;
+import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.CaseHistory.ActivityRun;
 import org.chancery.features.reports.api.CaseHistory.Kind;

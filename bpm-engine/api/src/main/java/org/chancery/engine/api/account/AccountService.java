@@ -1,0 +1,161 @@
+package org.chancery.engine.api.account;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.account.UserAccount.Access;
+import org.chancery.engine.api.account.UserAccount.ApiToken;
+import org.chancery.engine.api.account.UserAccount.ChangeRequest;
+import org.chancery.engine.api.account.UserAccount.Invitation;
+
+/**
+ * Stores local user accounts in the main shard, encrypted and erasable (ADR 0058).
+ *
+ * <p>Passwords, tokens and invitation links arrive only as hashes. Methods without an actor are for the node itself,
+ * which calls them before anyone has signed in. An administrator's change to an account that is or becomes
+ * {@linkplain Access#isPrivileged privileged} waits until a second administrator {@linkplain #approve approves} it.
+ * Thread-safe; see {@link EngineException} for errors.
+ */
+public interface AccountService {
+
+    /** How long an invitation link or a change request is valid. */
+    Duration VALIDITY = Duration.ofDays(7);
+
+    int MAX_TOKEN_DAYS = 366;
+
+    /** Matches a user name in lower case, which may be an e-mail address. */
+    String USERNAME_PATTERN = "[a-z0-9][a-z0-9._+'@-]{0,99}";
+
+    /** Finds an enabled or disabled account; empty if it was erased or its row was tampered with. */
+    @Permission(Permission.Check.NODE)
+    Optional<UserAccount> findByPersonId(String personId);
+
+    @Permission(Permission.Check.NODE)
+    Optional<UserAccount> findByUsername(String username);
+
+    @Permission(Permission.Check.NODE)
+    Optional<UserAccount> findByProviderSubject(String subject);
+
+    /** Returns an account whose identity was verified with this number. */
+    @Permission(Permission.Check.NODE)
+    Optional<UserAccount> findByIdentifier(String identifier);
+
+    /** Returns the accounts of staff and workers and those with a pending change, ordered by user name. */
+    @Permission(Permission.Check.NODE)
+    List<UserAccount> findManaged();
+
+    /** Adds demo or benchmark accounts without approval. Skips those that exist or were erased. */
+    @Command("accounts.provision")
+    @Permission(Permission.Check.NODE)
+    void provision(List<UserAccount> accounts);
+
+    /**
+     * Invites an administrator on the authority of the node's operator. An existing administrator is enabled and reset.
+     *
+     * @throws EngineException.NotPermitted if the user name is new and there already are two enabled administrators
+     */
+    @Command("accounts.bootstrap-administrator")
+    @Permission(Permission.Check.NODE)
+    void bootstrapAdministrator(String username, Invitation invitation);
+
+    /** Creates the account of a citizen who has proved control of the e-mail address. */
+    @Command("accounts.register")
+    @Permission(Permission.Check.NODE)
+    void register(String email, String name, String passwordHash);
+
+    /** Sets the password of a citizen who has proved control of the e-mail address. Their authenticator app stays. */
+    @Command("accounts.recover")
+    @Permission(Permission.Check.NODE)
+    void recover(String email, String passwordHash);
+
+    /** Uses an invitation link to set the password. */
+    @Command("accounts.accept-invitation")
+    @Permission(Permission.Check.NODE)
+    void acceptInvitation(String username, String invitationHash, String passwordHash);
+
+    /** Changes the user's password and revokes their tokens. The caller has checked the old password. */
+    @Command("accounts.change-password")
+    @Permission(Permission.Check.SELF)
+    void changePassword(Actor user, String passwordHash);
+
+    /** @throws EngineException.AlreadyDone if the user has an authenticator app */
+    @Command("accounts.add-authenticator")
+    @Permission(Permission.Check.SELF)
+    void addAuthenticator(Actor user, String totpSecret);
+
+    @Command("accounts.remove-authenticator")
+    @Permission(Permission.Check.SELF)
+    void removeAuthenticator(Actor user);
+
+    /** Adds a token to the actor's own account or, for an administrator, to a worker's. */
+    @Command("accounts.add-token")
+    @Permission(Permission.Check.OBJECT)
+    void addToken(Actor actor, String personId, ApiToken token);
+
+    /** Revokes one of the actor's own tokens or, for an administrator, anyone's. */
+    @Command("accounts.revoke-token")
+    @Permission(Permission.Check.OBJECT)
+    void revokeToken(Actor actor, String personId, String name);
+
+    /**
+     * Records that a clerk has checked a citizen's identity document.
+     *
+     * @throws EngineException.InvalidInput if another account is verified with this number
+     */
+    @Command("accounts.verify-identity")
+    @Permission(roles = Role.CLERK)
+    void verifyIdentity(Actor clerk, String username, String identifier);
+
+    /**
+     * Returns the person id of a citizen at the counter. Both names must match, so the clerk learns nothing new.
+     *
+     * @param name the account's name in any language; case and spaces are ignored
+     * @throws EngineException.InvalidInput if no enabled citizen's account matches, without saying why
+     */
+    @Permission(value = Permission.Check.OBJECT, roles = Role.CLERK, denial = "case.counter-only")
+    String identifyCitizen(Actor clerk, String username, String name);
+
+    /** Creates an account without a password. A worker gets no invitation. */
+    @Command("accounts.create")
+    @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")
+    void create(Actor administrator, String username, String name, Access access, String invitationHash);
+
+    @Command("accounts.assign")
+    @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")
+    void assign(Actor administrator, String personId, Access access);
+
+    /** Removes all credentials and invites the user again. */
+    @Command("accounts.reset")
+    @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")
+    void reset(Actor administrator, String personId, String invitationHash);
+
+    /** Disables another user's account. This never waits for approval. */
+    @Command("accounts.disable")
+    @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")
+    void disable(Actor administrator, String personId);
+
+    @Command("accounts.enable")
+    @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")
+    void enable(Actor administrator, String personId);
+
+    /**
+     * Erases an account, but not its cases. Citizens may erase their own. A member of staff needs two administrators,
+     * because their past actions lose their name. The key is destroyed within seconds.
+     */
+    @Command("accounts.erase")
+    @Permission(Permission.Check.OBJECT)
+    void erase(Actor actor, String personId);
+
+    /** @param requestId the {@link ChangeRequest} that the administrator has reviewed */
+    @Command("accounts.approve")
+    @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")
+    void approve(Actor administrator, String personId, String requestId);
+
+    @Command("accounts.reject")
+    @Permission(roles = Role.ADMINISTRATOR, denial = "user.administrators-only")
+    void reject(Actor administrator, String personId, String requestId);
+}

@@ -1,0 +1,245 @@
+package org.chancery.engine.api.account;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+
+/**
+ * A person or program that may sign in. It contains secrets, so never send it to a client.
+ *
+ * @param personId the user's permanent pseudonym in the engine and the ledger
+ * @param username the sign-in name in lower case; the e-mail address of a citizen who registered
+ * @param generation increases with each change by an administrator, which ends the user's sessions
+ * @param pendingChange a change that waits for a second administrator
+ */
+public record UserAccount(
+        String personId,
+        String username,
+        Profile profile,
+        Access access,
+        Credentials credentials,
+        boolean enabled,
+        int generation,
+        Optional<ChangeRequest> pendingChange) {
+
+    /** How well the user's identity was checked. The names follow Article 8 of eIDAS; no certification is implied. */
+    public enum AssuranceLevel {
+        /** The identity was not checked. */
+        LOW,
+        /** The identity provider supplied the identifier. */
+        SUBSTANTIAL,
+        /** A clerk checked an identity document at the counter. */
+        HIGH
+    }
+
+    /**
+     * The personal data of an account.
+     *
+     * @param names display names by language tag; {@code und} applies to all languages
+     * @param verifiedIdentifier for example an identity number; empty at the lowest level
+     */
+    public record Profile(Map<String, String> names, AssuranceLevel assurance, String verifiedIdentifier) {
+
+        public Profile {
+            names = Map.copyOf(names);
+        }
+
+        public static Profile unverified(Map<String, String> names) {
+            return new Profile(names, AssuranceLevel.LOW, "");
+        }
+    }
+
+    /**
+     * What an administrator assigns.
+     *
+     * @param organisation the code of the user's department; {@code public} for citizens
+     * @param roles empty for an external task worker
+     * @param groups candidate groups whose tasks the user may claim
+     * @param providerSubject the user's {@code sub} at the identity provider; empty if not linked
+     */
+    public record Access(String organisation, Set<Role> roles, Set<String> groups, String providerSubject) {
+
+        public static final Access CITIZEN = new Access("public", Set.of(Role.APPLICANT), Set.of(), "");
+
+        public Access {
+            roles = Set.copyOf(roles);
+            groups = Set.copyOf(groups);
+        }
+
+        public boolean isCitizen() {
+            return groups.isEmpty() && roles.equals(CITIZEN.roles);
+        }
+
+        /** Returns whether the account belongs to a program, which has tokens instead of a password. */
+        public boolean isWorker() {
+            return roles.isEmpty();
+        }
+
+        /** Returns whether a role other than applicant or clerk is included. */
+        public boolean isPrivileged() {
+            return !Set.of(Role.APPLICANT, Role.CLERK).containsAll(roles);
+        }
+    }
+
+    /**
+     * What the user signs in with, apart from passkeys.
+     *
+     * @param passwordHash Argon2id in the PHC string format; empty if no password is set
+     * @param totpSecret the RFC 6238 key in Base32; empty if no authenticator app is set up
+     */
+    public record Credentials(
+            String passwordHash, String totpSecret, List<ApiToken> tokens, Optional<Invitation> invitation) {
+
+        public Credentials {
+            tokens = List.copyOf(tokens);
+        }
+
+        public static Credentials ofPassword(String hash) {
+            return new Credentials(hash, "", List.of(), Optional.empty());
+        }
+
+        public Credentials withTokens(List<ApiToken> changed) {
+            return new Credentials(passwordHash, totpSecret, changed, invitation);
+        }
+
+        public Credentials withTotpSecret(String secret) {
+            return new Credentials(passwordHash, secret, tokens, invitation);
+        }
+
+        @Override
+        public String toString() {
+            return "Credentials[hidden]";
+        }
+    }
+
+    /**
+     * A single-use link with which the user chooses a password.
+     *
+     * @param hash the SHA-256 hash of the link's secret
+     */
+    public record Invitation(String hash, Instant expiresAt) {}
+
+    /** The requests that a token may make. The account's own permissions always apply as well. */
+    public enum TokenScope {
+        /** Read cases, tasks and other data. */
+        READ,
+        /** Read and change them. */
+        WRITE,
+        /** Work on external tasks and send messages to cases. */
+        WORKER,
+        /** Manage users, nodes and shards. */
+        ADMIN
+    }
+
+    /**
+     * A credential for the HTTP APIs.
+     *
+     * @param name unique within the account
+     * @param hash the SHA-256 hash of the token
+     */
+    public record ApiToken(String name, String hash, Set<TokenScope> scopes, Instant expiresAt) {
+
+        public ApiToken {
+            scopes = Set.copyOf(scopes);
+        }
+    }
+
+    /** A change that may need a second administrator. */
+    public enum ChangeType {
+        ENABLE,
+        ASSIGN,
+        RESET,
+        ERASE
+    }
+
+    /**
+     * A change and the administrator who asked for it.
+     *
+     * @param access the account's access after the change
+     * @param invitationHash empty unless the change is a reset
+     */
+    public record ChangeRequest(
+            String id, ChangeType type, Access access, String invitationHash, String requestedBy, Instant expiresAt) {}
+
+    public UserAccount {
+        username = normalize(username);
+    }
+
+    /** Creates an enabled account. */
+    public UserAccount(String personId, String username, Profile profile, Access access, Credentials credentials) {
+        this(personId, username, profile, access, credentials, true, 0, Optional.empty());
+    }
+
+    /** Returns an enabled account with a password, for this actor. */
+    public static UserAccount of(Actor actor, String username, Map<String, String> names, String passwordHash) {
+        return new UserAccount(
+                actor.personId(),
+                username,
+                Profile.unverified(names),
+                new Access(actor.organisation(), actor.roles(), actor.groups(), ""),
+                Credentials.ofPassword(passwordHash));
+    }
+
+    /** Returns a user name in the form in which it is stored and compared. */
+    public static String normalize(String username) {
+        return username.strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the user's identity in the engine. */
+    public Actor actor() {
+        return new Actor(personId, access.organisation(), access.roles(), access.groups());
+    }
+
+    /** Returns whether counter staff may apply on this user's behalf. */
+    public boolean isEnabledCitizen() {
+        return enabled && access.isCitizen();
+    }
+
+    public String passwordHash() {
+        return credentials.passwordHash();
+    }
+
+    /** Returns whether the link with this hash can be used at the given time. */
+    public boolean acceptsInvitation(String hash, Instant now) {
+        return enabled
+                && credentials
+                        .invitation()
+                        .filter(link -> link.hash().equals(hash) && now.isBefore(link.expiresAt()))
+                        .isPresent();
+    }
+
+    public UserAccount with(Profile changed) {
+        return new UserAccount(personId, username, changed, access, credentials, enabled, generation, pendingChange);
+    }
+
+    public UserAccount with(Credentials changed) {
+        return new UserAccount(personId, username, profile, access, changed, enabled, generation, pendingChange);
+    }
+
+    public UserAccount withPendingChange(Optional<ChangeRequest> request) {
+        return new UserAccount(personId, username, profile, access, credentials, enabled, generation, request);
+    }
+
+    /** Returns the account after an administrator's change: without tokens, sessions or a pending change. */
+    public UserAccount nextGeneration(Access newAccess, boolean nowEnabled) {
+        return new UserAccount(
+                personId,
+                username,
+                profile,
+                newAccess,
+                credentials.withTokens(List.of()),
+                nowEnabled,
+                generation + 1,
+                Optional.empty());
+    }
+
+    @Override
+    public String toString() {
+        return "UserAccount[" + personId + "]";
+    }
+}

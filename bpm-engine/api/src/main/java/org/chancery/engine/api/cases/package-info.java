@@ -1,0 +1,2 @@
+/** Cases as their applicants, parties and auditors see them. */
+package org.chancery.engine.api.cases;

@@ -1,0 +1,2 @@
+/** Named daemon threads. */
+package org.chancery.engine.api.concurrent;

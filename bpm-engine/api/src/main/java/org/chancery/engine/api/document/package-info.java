@@ -1,0 +1,2 @@
+/** The documents and comments of a case. */
+package org.chancery.engine.api.document;

@@ -1,0 +1,2 @@
+/** The erasure of personal data. */
+package org.chancery.engine.api.erasure;

@@ -1,0 +1,2 @@
+/** The current actor and task assignments. */
+package org.chancery.engine.api.identity;

@@ -1,0 +1,2 @@
+/** The engine's shared JSON mapper. */
+package org.chancery.engine.api.json;

@@ -1,0 +1,2 @@
+/** Notifications and the channels that deliver them. */
+package org.chancery.engine.api.notification;

@@ -1,0 +1,2 @@
+/** Legal clocks, deadlines and calendars. */
+package org.chancery.engine.api.sla;

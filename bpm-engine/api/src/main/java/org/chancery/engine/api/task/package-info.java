@@ -1,0 +1,2 @@
+/** User tasks and inboxes. */
+package org.chancery.engine.api.task;

@@ -1,0 +1,27 @@
+package org.chancery.engine.api.workbench;
+
+import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.api.Actor.Role.ANALYST;
+import static org.chancery.engine.api.Actor.Role.AUDITOR;
+
+import java.util.List;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.model.ModelFiles;
+
+/** Runs deployment validation on model files without deploying them. Thread-safe. */
+public interface ModelCheckService {
+
+    /** Validates the files. Read-only; requires read access to {@link DraftService}. */
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
+    Result check(Actor actor, ModelFiles files);
+
+    /**
+     * @param errors findings that block deployment
+     * @param warnings findings that need review but do not block deployment
+     */
+    record Result(List<Finding> errors, List<Finding> warnings) {}
+}

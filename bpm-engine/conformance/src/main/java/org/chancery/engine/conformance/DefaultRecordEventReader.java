@@ -1,0 +1,26 @@
+package org.chancery.engine.conformance;
+
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.spi.conformance.ModuleChecker;
+import org.chancery.engine.spi.conformance.RecordEventReader;
+
+/** Gives the SPI the checker's reading of a record. */
+public final class DefaultRecordEventReader implements RecordEventReader {
+
+    @Override
+    public List<ModuleChecker.Event> read(long leaf, byte[] publicPart) {
+        return ParsedEntry.parse(leaf, publicPart).steps().stream()
+                .map(step -> new ModuleChecker.Event(
+                        leaf,
+                        step.number(),
+                        step.recorded(),
+                        step.type(),
+                        step.caseName(),
+                        step.members(),
+                        Optional.empty(),
+                        "",
+                        false))
+                .toList();
+    }
+}

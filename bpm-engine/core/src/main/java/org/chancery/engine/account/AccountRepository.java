@@ -1,0 +1,216 @@
+package org.chancery.engine.account;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.Profile;
+import org.chancery.engine.spi.privacy.PersonalFieldCipher;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.SubjectKeyStore;
+
+/**
+ * Accesses {@code CH_ACCOUNT}. An account is encrypted with a key of its own, and its profile also with the person's key,
+ * so that erasing either makes the profile unreadable.
+ *
+ * <p>Names are indexed only in memory: a stored hash would stay in the ledger and identify an erased user. Thread-safe,
+ * provided that transactions that write are serialised and look up names before their first write.
+ */
+final class AccountRepository {
+
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .registerModules(new Jdk8Module(), new JavaTimeModule())
+            .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE);
+    private static final Profile NO_PROFILE = Profile.unverified(Map.of());
+    private static final int INDEX_BATCH_SIZE = 1_000;
+
+    /** The category of a row, which is readable without its key. */
+    enum RowState {
+        CITIZEN,
+        MANAGED,
+        ERASING,
+        ERASED
+    }
+
+    private record StoredAccount(UserAccount account, byte[] profile) {}
+
+    private record AccountRow(String personId, long sequence, byte[] ciphertext) {}
+
+    private final SubjectKeyStore keys;
+    private final Map<Long, String> personByAlias = new ConcurrentHashMap<>();
+    private long indexedSequence;
+
+    AccountRepository(SubjectKeyStore keys) {
+        this.keys = keys;
+    }
+
+    /** Creates the keys of new accounts. This waits for a quorum, so call it before the transaction. */
+    void createKeys(List<String> personIds) {
+        keys.createAll(personIds.stream()
+                .flatMap(person -> Stream.of(person, accountKeyId(person)))
+                .filter(id -> !keys.isErased(id))
+                .toList());
+    }
+
+    void eraseKey(String personId) {
+        keys.erase(accountKeyId(personId));
+    }
+
+    Optional<UserAccount> find(Connection connection, String personId) {
+        return rows(connection, "PERSON_ = ?", personId).stream().findFirst().flatMap(this::decrypt);
+    }
+
+    List<UserAccount> findManaged(Connection connection) {
+        return rows(connection, "STATE_ = ?", RowState.MANAGED).stream()
+                .flatMap(row -> decrypt(row).stream())
+                .sorted(Comparator.comparing(UserAccount::username))
+                .toList();
+    }
+
+    List<String> findErasing(Connection connection) {
+        return Jdbc.strings(connection, "select PERSON_ from CH_ACCOUNT where STATE_ = ?", RowState.ERASING);
+    }
+
+    boolean isErased(Connection connection, String personId) {
+        return rows(connection, "PERSON_ = ?", personId).stream().anyMatch(row -> row.ciphertext().length == 0);
+    }
+
+    Optional<UserAccount> findByUsername(Connection connection, String username) {
+        return findByAlias(connection, "user " + UserAccount.normalize(username));
+    }
+
+    Optional<UserAccount> findBySubject(Connection connection, String subject) {
+        return findByAlias(connection, "subject " + subject);
+    }
+
+    Optional<UserAccount> findByIdentifier(Connection connection, String identifier) {
+        return findByAlias(connection, identifierAlias(identifier));
+    }
+
+    /** Ignores case, because registers take a check character "x" for "X". */
+    private static String identifierAlias(String identifier) {
+        return "identifier " + identifier.toUpperCase(Locale.ROOT);
+    }
+
+    private static List<String> aliases(UserAccount account) {
+        return Stream.of(
+                        "user " + account.username(),
+                        "subject " + account.access().providerSubject(),
+                        identifierAlias(account.profile().verifiedIdentifier()))
+                .filter(alias -> !alias.endsWith(" "))
+                .toList();
+    }
+
+    private Optional<UserAccount> findByAlias(Connection connection, String alias) {
+        return findIndexed(connection, alias).or(() -> {
+            updateIndex(connection);
+            return findIndexed(connection, alias);
+        });
+    }
+
+    private Optional<UserAccount> findIndexed(Connection connection, String alias) {
+        return Optional.ofNullable(personByAlias.get(hash(alias)))
+                .flatMap(person -> find(connection, person))
+                .filter(account -> aliases(account).contains(alias));
+    }
+
+    private synchronized void updateIndex(Connection connection) {
+        List<AccountRow> changed;
+        do {
+            changed = rows(
+                    connection,
+                    "SEQUENCE_ > ? order by SEQUENCE_ fetch first " + INDEX_BATCH_SIZE + " rows only",
+                    indexedSequence);
+            for (AccountRow row : changed) {
+                decrypt(row)
+                        .ifPresent(account ->
+                                aliases(account).forEach(alias -> personByAlias.put(hash(alias), row.personId())));
+                indexedSequence = row.sequence();
+            }
+        } while (changed.size() == INDEX_BATCH_SIZE);
+    }
+
+    private static long hash(String alias) {
+        return ByteBuffer.wrap(Sha256.of(alias)).getLong();
+    }
+
+    void save(Connection connection, UserAccount account) {
+        String person = account.personId();
+        byte[] profile = keys.isErased(person) ? new byte[0] : encrypt(person, account.profile());
+        boolean managed =
+                !account.access().isCitizen() || account.pendingChange().isPresent();
+        write(
+                connection,
+                person,
+                managed ? RowState.MANAGED : RowState.CITIZEN,
+                encrypt(accountKeyId(person), new StoredAccount(account.with(NO_PROFILE), profile)));
+    }
+
+    /** Removes the account's data. The row stays, so that sequence numbers are never reused. */
+    void clear(Connection connection, String personId, RowState state) {
+        write(connection, personId, state, new byte[0]);
+    }
+
+    private static void write(Connection connection, String personId, RowState state, byte[] ciphertext) {
+        Object[] values = {
+            Jdbc.number(connection, "select max(SEQUENCE_) from CH_ACCOUNT") + 1, state, ciphertext, personId
+        };
+        String update = "update CH_ACCOUNT set SEQUENCE_ = ?, STATE_ = ?, CIPHERTEXT_ = ? where PERSON_ = ?";
+        if (Jdbc.update(connection, update, values) == 0) {
+            Jdbc.update(
+                    connection,
+                    "insert into CH_ACCOUNT (SEQUENCE_, STATE_, CIPHERTEXT_, PERSON_) values (?, ?, ?, ?)",
+                    values);
+        }
+    }
+
+    private static List<AccountRow> rows(Connection connection, String condition, Object value) {
+        return Jdbc.query(
+                connection,
+                "select PERSON_, SEQUENCE_, CIPHERTEXT_ from CH_ACCOUNT where " + condition,
+                row -> new AccountRow(row.getString(1), row.getLong(2), row.getBytes(3)),
+                value);
+    }
+
+    private Optional<UserAccount> decrypt(AccountRow row) {
+        return decrypt(accountKeyId(row.personId()), row.ciphertext(), StoredAccount.class)
+                .map(stored -> stored.account()
+                        .with(decrypt(row.personId(), stored.profile(), Profile.class)
+                                .orElse(NO_PROFILE)));
+    }
+
+    private <T> Optional<T> decrypt(String keyId, byte[] ciphertext, Class<T> type) {
+        Optional<String> json =
+                keys.findCached(keyId).flatMap(key -> PersonalFieldCipher.decrypt(key, keyId, "account", ciphertext));
+        try {
+            return json.isEmpty() ? Optional.empty() : Optional.of(JSON.readValue(json.get(), type));
+        } catch (JsonProcessingException e) { // omit the cause, whose message quotes the account
+            throw new EngineException.Failed("a stored account cannot be read", null);
+        }
+    }
+
+    private byte[] encrypt(String keyId, Object value) {
+        byte[] key = keys.find(keyId).orElseThrow(() -> new EngineException.NotCurrent(null));
+        return PersonalFieldCipher.encrypt(
+                        key, keyId, "account", JSON.valueToTree(value).toString())
+                .ciphertext();
+    }
+
+    private static String accountKeyId(String personId) {
+        return "account-of-" + personId;
+    }
+}

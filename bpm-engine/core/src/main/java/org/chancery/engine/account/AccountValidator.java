@@ -1,0 +1,77 @@
+package org.chancery.engine.account;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.Access;
+import org.chancery.engine.api.account.UserAccount.ApiToken;
+
+/** Validates the input of account commands. Each method throws {@link EngineException.InvalidInput}. */
+final class AccountValidator {
+
+    private static final String CODE = "[a-z][a-z0-9-]{0,63}";
+    private static final int MAX_GROUPS = 20;
+    private static final int MAX_TOKENS = 20;
+
+    private AccountValidator() {}
+
+    static void validate(UserAccount account) {
+        require(account.username().matches(AccountService.USERNAME_PATTERN), "username", "user.invalid-username");
+        require(
+                account.profile().names().values().stream().allMatch(name -> isLine(name, 80)),
+                "name",
+                "user.invalid-name");
+        validate(account.access());
+    }
+
+    static void validate(Access access) {
+        require(access.organisation().matches(CODE), "department", "user.invalid-department");
+        require(
+                access.groups().size() <= MAX_GROUPS
+                        && access.groups().stream()
+                                .allMatch(group ->
+                                        group.matches(CODE) && (group + "-").startsWith(access.organisation() + "-")),
+                "groups",
+                "user.invalid-groups");
+        require(
+                !access.isWorker() || access.groups().equals(Set.of(access.organisation() + "-worker")),
+                "roles",
+                "user.no-role");
+        require(
+                access.providerSubject().isEmpty() || isLine(access.providerSubject(), 255),
+                "subject",
+                "user.invalid-subject");
+    }
+
+    static void validate(ApiToken token, List<ApiToken> existing, Instant now) {
+        require(
+                isLine(token.name(), 60)
+                        && existing.stream().noneMatch(other -> other.name().equals(token.name())),
+                "name",
+                "token.invalid-name");
+        require(existing.size() < MAX_TOKENS, "name", "token.too-many");
+        require(!token.scopes().isEmpty(), "scopes", "token.no-scope");
+        // The extra hour allows for a difference between the clocks of two nodes.
+        Instant latest = now.plus(Duration.ofDays(AccountService.MAX_TOKEN_DAYS).plusHours(1));
+        require(token.expiresAt().isAfter(now) && token.expiresAt().isBefore(latest), "days", "token.invalid-days");
+    }
+
+    static void validateIdentifier(String identifier) {
+        require(identifier.matches("[A-Za-z0-9][A-Za-z0-9:/-]{3,63}"), "identifier", "user.invalid-identifier");
+    }
+
+    static void require(boolean condition, String field, String code) {
+        if (!condition) {
+            throw new EngineException.InvalidInput(field, code, Map.of());
+        }
+    }
+
+    private static boolean isLine(String text, int maxLength) {
+        return !text.isBlank() && text.length() <= maxLength && text.chars().noneMatch(Character::isISOControl);
+    }
+}

@@ -1,0 +1,186 @@
+package org.chancery.engine.admin;
+
+import java.sql.Connection;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.chancery.engine.api.EngineException.AlreadyDone;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.admin.ProcessAdminService.Mapping;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
+import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.model.ModelStep;
+import org.chancery.engine.spi.model.ModelStep.Kind;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.operaton.bpm.engine.RuntimeService;
+import org.operaton.bpm.engine.impl.bpmn.behavior.ConditionalEventBehavior;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.operaton.bpm.engine.migration.MigratingProcessInstanceValidationException;
+import org.operaton.bpm.engine.migration.MigrationInstructionBuilder;
+import org.operaton.bpm.engine.migration.MigrationPlan;
+import org.operaton.bpm.engine.migration.MigrationPlanBuilder;
+import org.operaton.bpm.engine.migration.MigrationPlanValidationException;
+import org.operaton.bpm.engine.runtime.ProcessInstance;
+
+/**
+ * Migrates cases to a newer version of their root process or of a called process, according to
+ * {@link MigrationMappingRules}. Timers keep their due dates. Requires a transaction.
+ */
+final class CaseMigrator {
+
+    /** The type of the transition that records a migration. */
+    static final String TRANSITION_TYPE = "version-changed";
+
+    private final RunningCaseOperations cases;
+    private final DeploymentResourceCache files;
+    private final RuntimeService runtime;
+    private final Request request;
+    private final String from;
+    private final String to;
+    private final MigrationMappingRules rules;
+    private final Map<String, String> mapped;
+
+    /** @throws NotPermitted if the target version is not newer or a mapping is not allowed */
+    CaseMigrator(Connection connection, RunningCaseOperations cases, DeploymentResourceCache files, Request request) {
+        if (request.to() <= request.from()) { // an older version may lack a mandatory step
+            throw new NotPermitted("operation.not-newer", Map.of());
+        }
+        this.cases = cases;
+        this.files = files;
+        this.runtime = cases.engine().getRuntimeService();
+        this.request = request;
+        this.from = requireDefinition(connection, request.subject(), request.from());
+        this.to = requireDefinition(connection, request.subject(), request.to());
+        Map<String, String> unchanged = new TreeMap<>();
+        runtime.createMigrationPlan(from, to)
+                .mapEqualActivities()
+                .updateEventTriggers() // needed to include conditional events; only the ids are used
+                .build()
+                .getInstructions()
+                .forEach(one -> unchanged.put(one.getSourceActivityId(), one.getTargetActivityId()));
+        this.rules = new MigrationMappingRules(files.process(from), files.process(to), unchanged, request.renamed());
+        this.mapped = rules.mapped();
+    }
+
+    private static String requireDefinition(Connection connection, String service, int version) {
+        return findDefinition(connection, service, version)
+                .orElseThrow(() -> new NotFound("definition", service + " " + version));
+    }
+
+    static Optional<String> findDefinition(Connection connection, String service, int version) {
+        return Jdbc.first(
+                connection,
+                "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and VERSION_ = ?",
+                row -> row.getString(1),
+                service,
+                version);
+    }
+
+    /** Returns the mapping of each element with active cases, ordered by id. */
+    List<Mapping> mappings(Connection connection) {
+        return countCasesByElement(connection, from).entrySet().stream()
+                .map(one -> rules.mapping(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    /** Returns the number of cases at each element, by id. */
+    static Map<String, Long> countCasesByElement(Connection connection, String definition) {
+        Map<String, Long> active = new TreeMap<>();
+        Jdbc.query(
+                        connection,
+                        "select e.ACT_ID_, count(distinct c.NUMBER_) from ACT_RU_EXECUTION e"
+                                + " join ACT_RU_EXECUTION p on p.ID_ = e.PROC_INST_ID_" // only this row has the root
+                                + " join CH_CASE c on c.ROOT_ID_ = p.ROOT_PROC_INST_ID_ where e.PROC_DEF_ID_ = ?"
+                                + " and e.ACT_ID_ is not null and e.IS_EVENT_SCOPE_ = false group by e.ACT_ID_",
+                        row -> Map.entry(RunningCaseOperations.modelElementId(row.getString(1)), row.getLong(2)),
+                        definition)
+                .forEach(one -> active.merge(one.getKey(), one.getValue(), Long::sum));
+        return active;
+    }
+
+    /** @throws NotPermitted if one of the elements blocks the migration, or the engine rejects the plan */
+    MigrationPlan plan(List<String> active) {
+        active.forEach(element -> rules.findBlocker(element).ifPresent(code -> {
+            throw new NotPermitted(code, Map.of("element", element));
+        }));
+        ProcessDefinitionEntity source =
+                (ProcessDefinitionEntity) cases.engine().getRepositoryService().getProcessDefinition(from);
+        MigrationPlanBuilder plan = runtime.createMigrationPlan(from, to);
+        mapped.forEach((element, target) -> {
+            MigrationInstructionBuilder instruction = plan.mapActivities(element, target);
+            ActivityImpl activity = source.findActivity(element);
+            if (activity != null && activity.getActivityBehavior() instanceof ConditionalEventBehavior) {
+                instruction.updateEventTrigger();
+            }
+        });
+        try {
+            return plan.build();
+        } catch (MigrationPlanValidationException invalid) {
+            String element = invalid.getValidationReport().getInstructionReports().stream()
+                    .map(report -> report.getMigrationInstruction().getSourceActivityId())
+                    .findFirst()
+                    .orElse("");
+            throw new NotPermitted(
+                    "operation.invalid-mapping", Map.of("element", RunningCaseOperations.modelElementId(element)));
+        }
+    }
+
+    /** Performers are tracked by step id, so renaming a completed step would defeat the four-eyes check. */
+    private void requireTraceablePerformers(String process, List<String> tokens) {
+        Map<String, ModelStep> before = files.process(from).steps();
+        Set<String> ahead = new StepGraph(files.process(to))
+                .reachableForward(tokens.stream().map(mapped::get).toList());
+        Collection<ModelStep> after = files.process(to).steps().values();
+        boolean calls =
+                after.stream().anyMatch(step -> step.kind() == Kind.CALL); // a called process may reference any task
+        boolean newBehind = after.stream()
+                .filter(step ->
+                        files.process(to).separatedSteps().contains(step.id()) || calls && step.kind() == Kind.TASK)
+                .anyMatch(step -> !before.containsKey(step.id()) && !ahead.contains(step.id()));
+        cases.completed(process).stream()
+                .filter(id -> before.containsKey(id) && before.get(id).kind() == Kind.TASK)
+                .filter(id -> newBehind && !files.process(to).steps().containsKey(id))
+                .findFirst()
+                .ifPresent(id -> {
+                    throw new NotPermitted("operation.loses-four-eyes-history", Map.of("element", id));
+                });
+    }
+
+    /** Migrates all of a case's processes on the old version, and updates the case row if the root is among them. */
+    void migrate(Connection connection, OperationContext operation, String number) {
+        CaseEntity file = cases.lockForChange(connection, operation, number);
+        List<String> processes = cases.processes(file)
+                .filter(process -> process.getProcessDefinitionId().equals(from))
+                .map(ProcessInstance::getId)
+                .toList();
+        if (processes.isEmpty()) {
+            throw new AlreadyDone("operation.other-version", Map.of());
+        }
+        MigrationPlan plan =
+                plan(processes.stream().flatMap(id -> cases.tokens(id).stream()).toList());
+        processes.forEach(process -> requireTraceablePerformers(process, cases.tokens(process)));
+        boolean includesRoot = processes.contains(file.rootId());
+        operation.record(
+                connection,
+                new CaseEventRecorder(connection, file.rootId())
+                        .newTransition(TRANSITION_TYPE)
+                        .with("called", includesRoot ? null : request.subject())
+                        .with("from", request.from())
+                        .with("to", request.to()));
+        if (includesRoot) {
+            Jdbc.update(connection, "update CH_CASE set DEFINITION_ID_ = ? where NUMBER_ = ?", to, number);
+        }
+        try {
+            runtime.newMigration(plan).processInstanceIds(processes).execute();
+        } catch (MigratingProcessInstanceValidationException invalid) {
+            throw new NotPermitted("operation.incompatible-case", Map.of());
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package org.chancery.engine.cases;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import org.chancery.audit.CaseProofPage;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.disclosure.FieldFilter;
+import org.chancery.engine.gate.CommittedValueResolver;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.DeploymentLeafFinder;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.RecordedFieldDecryptor;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.record.ParsedRecord;
+import org.chancery.engine.spi.record.ParsedTransition;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.Receipt;
+import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.proof.ReceiptContents;
+
+/** Creates receipts for a case's records, disclosing the values that the recipient may see. */
+final class CaseReceiptFactory {
+
+    private final Ledger ledger;
+    private final DeploymentResourceCache files;
+    private final DeploymentLeafFinder deployments;
+    private final SubjectKeyStore keys;
+    private final Function<Leaf, Optional<PrivatePart>> decryptor;
+
+    /** @param decryptor decrypts a leaf's private part */
+    CaseReceiptFactory(
+            Ledger ledger,
+            DeploymentResourceCache files,
+            SubjectKeyStore keys,
+            Function<Leaf, Optional<PrivatePart>> decryptor) {
+        this.ledger = ledger;
+        this.files = files;
+        this.deployments = new DeploymentLeafFinder(ledger);
+        this.keys = keys;
+        this.decryptor = decryptor;
+    }
+
+    /** Creates a receipt with the values that the viewer may see, including personal fields. */
+    Receipt receiptForViewer(byte[] caseSalt, Visibility visibility, FieldFilter filter, long leaf) {
+        return receipt(caseSalt, leaf, (value, part) -> {
+            if (!visibility.canSeeWithheld(value.name())) {
+                return value.withheld();
+            }
+            return visibility.canReadPersonal(value.name())
+                    ? new RecordedFieldDecryptor(part, keys)
+                            .withPlaintext(
+                                    value,
+                                    subject -> filter.findRefused(Map.of(
+                                                    PersonalFieldRepository.fieldKey(value.name()), Set.of(subject)))
+                                            .isEmpty())
+                    : value;
+        });
+    }
+
+    /**
+     * Creates a page for third parties. It discloses non-personal form values and results, but nothing derived from
+     * personal data.
+     */
+    CaseProofPage proofPage(CaseEntity caseEntity, byte[] caseSalt, Visibility visibility, List<Long> leaves) {
+        String definitionId = caseEntity.definitionId();
+        Set<String> shown = new HashSet<>(files.editableFields(definitionId));
+        shown.addAll(files.process(definitionId).templateResults());
+        files.forms(definitionId)
+                .flatMap(form -> form.fields().stream())
+                .filter(field -> field.result() && !field.personal())
+                .forEach(field -> shown.add(field.key()));
+        List<Receipt> receipts = leaves.stream()
+                .map(leaf -> receipt(
+                        caseSalt,
+                        leaf,
+                        (value, part) -> shown.contains(value.name()) && visibility.canSeeWithheld(value.name())
+                                ? value
+                                : value.withheld()))
+                .toList();
+        OptionalLong deployed = deployments.find(files.version(definitionId), files.deployedAt(definitionId));
+        Optional<String> subject = Optional.of(RecordDigests.pseudonym(caseSalt, caseEntity.number()));
+        return deployed.isPresent()
+                ? new CaseProofPage(
+                        subject,
+                        receipts,
+                        Optional.of(ledger.receipt(deployed.getAsLong())),
+                        files.displayResources(definitionId))
+                : new CaseProofPage(subject, receipts, Optional.empty(), Map.of());
+    }
+
+    /** Returns a receipt without values for the latest of these records that may contain the case's status. */
+    Optional<Receipt> latestStatus(String pseudonym, List<Long> leaves) {
+        return leaves.reversed().stream()
+                .filter(leaf -> mayContainStatus(ledger.leaf(leaf), pseudonym))
+                .findFirst()
+                .map(ledger::receipt);
+    }
+
+    /**
+     * Returns whether a record may contain the case's status. In a multi-case record, each transition identifies its
+     * own case.
+     */
+    static boolean mayContainStatus(Leaf leaf, String pseudonym) {
+        return new ParsedRecord(leaf)
+                .publicTransitions()
+                .filter(transition -> transition.type().equals("status"))
+                .anyMatch(transition -> transition.inherited("case").equals(pseudonym));
+    }
+
+    /**
+     * Returns whether a transition's values may be disclosed to the viewers of a case. A record has its own seed if it
+     * concerns several cases, whose values then stay withheld, or if it also has events without a case.
+     */
+    private static boolean belongsOnlyToCase(ParsedTransition transition, PrivatePart part, byte[] caseSalt) {
+        return part.seed().length == 0
+                || part.cases().size() == 1
+                        && transition
+                                .inherited("case")
+                                .equals(RecordDigests.pseudonym(
+                                        caseSalt, part.cases().getFirst()));
+    }
+
+    private interface DisclosureFilter {
+        CommittedValue apply(CommittedValue value, PrivatePart part);
+    }
+
+    private Receipt receipt(byte[] caseSalt, long index, DisclosureFilter filter) {
+        Receipt receipt = ledger.receipt(index);
+        Leaf leaf = ledger.leaf(index);
+        List<ParsedTransition> transitions =
+                new ParsedRecord(leaf).publicTransitions().toList();
+        List<CommittedValue> values = decryptor
+                .apply(leaf)
+                .map(part -> CommittedValueResolver.resolveAll(leaf, part, caseSalt).stream()
+                        .map(value -> belongsOnlyToCase(transitions.get(value.transition()), part, caseSalt)
+                                ? filter.apply(value, part)
+                                : value.withheld())
+                        .toList())
+                .orElse(List.of());
+        return values.isEmpty() ? receipt : ReceiptContents.withValues(receipt, values);
+    }
+}

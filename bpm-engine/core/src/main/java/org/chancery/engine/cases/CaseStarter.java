@@ -1,0 +1,309 @@
+package org.chancery.engine.cases;
+
+import java.sql.Connection;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.chancery.engine.admin.ServiceSuspensionRepository;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.api.erasure.ErasureService.State;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.deployment.DefaultModelService;
+import org.chancery.engine.deployment.ReleaseScheduler;
+import org.chancery.engine.persistence.CaseNumberGenerator;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.SubmittedPersonalData;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardIdScheme;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.spi.form.FormInputValidator;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.module.WriteRateLimiter;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
+import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.engine.RuntimeService;
+import org.operaton.bpm.engine.repository.ProcessDefinition;
+
+/** Submits an application: validates the form, separates personal values and starts the case's process. */
+public final class CaseStarter {
+
+    /** Error code used when another version becomes active during a submission. */
+    private static final String VERSION_REPLACED = "case.version-replaced";
+
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final TransactionRunner transactions;
+    private final DefaultModelService models;
+    private final ReleaseScheduler deployer;
+    private final RuntimeService runtime;
+    private final SubjectKeyStore keys;
+    private final CaseKeyProvider caseKeys;
+    private final FormInputValidator input;
+    private final DuplicateSubmissionFinder duplicates;
+    private final CaseNumberGenerator numbers;
+    private final ShardContext shard;
+    private final Clock clock;
+    private final WriteRateLimiter filings;
+
+    public CaseStarter(
+            TransactionRunner transactions,
+            DefaultModelService models,
+            ReleaseScheduler deployer,
+            RuntimeService runtime,
+            SubjectKeyStore keys,
+            FormInputValidator input,
+            ShardContext shard,
+            Clock clock,
+            int filingsPerHour) {
+        this.filings = new WriteRateLimiter(clock, filingsPerHour, "case.rate-limited");
+        this.transactions = transactions;
+        this.models = models;
+        this.deployer = deployer;
+        this.runtime = runtime;
+        this.keys = keys;
+        this.caseKeys = new CaseKeyProvider(keys);
+        this.input = input;
+        this.duplicates = new DuplicateSubmissionFinder(transactions, models, keys, input.withoutLookups());
+        this.numbers = new CaseNumberGenerator(clock, ShardIdScheme.caseNumberSuffix(shard.name()));
+        this.shard = shard;
+        this.clock = clock;
+    }
+
+    /** @param actor the applicant, or the clerk who applies on their behalf */
+    String start(Actor actor, Actor applicant, String service, Map<String, Object> entered, String idempotencyKey) {
+        IdempotencyKey requestKey = IdempotencyKey.of(actor, applicant, service, entered, idempotencyKey);
+        return duplicates.findCaseNumber(requestKey, entered).orElseGet(() -> {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return startLatestVersion(actor, applicant, service, entered, requestKey);
+                } catch (NotPermitted | EngineException.NotFound | EngineException.InvalidInput rejection) {
+                    // checked only after a rejection, so the normal path has no extra cost
+                    boolean versionChanged =
+                            deployer.awaitDueDeployments() || rejection.code().equals(VERSION_REPLACED);
+                    if (!versionChanged || attempt == MAX_ATTEMPTS) {
+                        throw rejection;
+                    }
+                }
+            }
+        });
+    }
+
+    private String startLatestVersion(
+            Actor actor, Actor applicant, String service, Map<String, Object> entered, IdempotencyKey requestKey) {
+        shard.replicateModels();
+        ProcessDefinition definition = models.requireLatestActive(service);
+        ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
+        FormSchema form = startForm(definition);
+        Map<String, Object> values = input.validate(form, entered);
+        filings.acquire(actor.personId(), 1);
+        try {
+            return ActorContext.runAs(actor, () -> submit(actor, applicant, definition, form, values, requestKey));
+        } catch (EngineException e) {
+            if (e instanceof EngineException.NoQuorum
+                    || e instanceof EngineException.NotCurrent
+                    || e instanceof EngineException.DiskFull) {
+                filings.refund(actor.personId()); // these are retried automatically
+            }
+            return findConcurrentDuplicate(requestKey, entered).orElseThrow(() -> e);
+        }
+    }
+
+    void validate(String service, Map<String, Object> entered) {
+        input.validate(startForm(models.requireLatestActive(service)), entered);
+    }
+
+    /** Finds the case if a concurrent identical call has created it. */
+    private Optional<String> findConcurrentDuplicate(IdempotencyKey requestKey, Map<String, Object> entered) {
+        try {
+            return duplicates.findCaseNumber(requestKey, entered);
+        } catch (EngineException.NoQuorum | EngineException.NotCurrent unavailable) {
+            return Optional
+                    .empty(); // these errors imply that nothing changed, which only the original error can establish
+        }
+    }
+
+    private FormSchema startForm(ProcessDefinition definition) {
+        return models.files()
+                .process(definition.getId())
+                .startForm()
+                .map(form -> models.files().form(definition.getId(), form))
+                .orElseThrow(() -> new NotPermitted("case.no-start-form", Map.of("service", definition.getKey())));
+    }
+
+    private String submit(
+            Actor actor,
+            Actor applicant,
+            ProcessDefinition definition,
+            FormSchema form,
+            Map<String, Object> values,
+            IdempotencyKey requestKey) {
+        String routingCode = models.files().process(definition.getId()).routingCodeOf(values);
+        Function<Connection, String> start =
+                prepare(applicant, definition, form, values, requestKey, (connection, number) -> {});
+        return shard.submit(transactions, routingCode, connection -> {
+            String number = start.apply(connection);
+            if (!actor.equals(applicant)) {
+                recordCounterFiling(connection, number, actor);
+            }
+            return number;
+        });
+    }
+
+    private static void recordCounterFiling(Connection connection, String number, Actor clerk) {
+        CaseRepository cases = new CaseRepository(connection);
+        cases.updateFiler(number, clerk.personId());
+        CaseEntity file = cases.findByNumber(number).orElseThrow();
+        CaseEventRecorder events = new CaseEventRecorder(connection, file.rootId());
+        events.add(events.newTransition("filed-on-behalf").withPerson("for", file.applicant()));
+    }
+
+    /**
+     * Prepares a case that another case opens, and returns the work for its transaction, which yields the case number.
+     *
+     * @param applicant owns the case, but is not recorded as the actor
+     * @param values already validated
+     * @param request unique, and not public
+     * @param beforeStart receives the case number before the first step runs
+     */
+    public Function<Connection, String> prepareOpening(
+            Actor applicant,
+            ProcessDefinition definition,
+            FormSchema form,
+            Map<String, Object> values,
+            String request,
+            BiConsumer<Connection, String> beforeStart) {
+        return prepare(applicant, definition, form, values, IdempotencyKey.ofOpening(request), beforeStart);
+    }
+
+    /** Returns whether {@link #prepareOpening} has opened a case for this request. */
+    public boolean isOpened(Connection connection, String request) {
+        return new CaseRepository(connection)
+                .findByIdempotencyKey(IdempotencyKey.ofOpening(request).hash())
+                .isPresent();
+    }
+
+    /** Returns a number that no case has. */
+    public String newCaseNumber(Connection connection, String service) {
+        CaseRepository cases = new CaseRepository(connection);
+        return numbers.next(service, candidate -> cases.findSummary(candidate).isPresent());
+    }
+
+    /** Creates the subject keys, which needs its own quorum round, and returns the work for the transaction. */
+    private Function<Connection, String> prepare(
+            Actor actor,
+            ProcessDefinition definition,
+            FormSchema form,
+            Map<String, Object> values,
+            IdempotencyKey requestKey,
+            BiConsumer<Connection, String> beforeStart) {
+        caseKeys.requireNotErased(actor.personId());
+        CaseSubjectIds persons = CaseSubjectIds.of(newEntity(actor, definition, "", "", requestKey.hash(), ""));
+        SubmittedPersonalData personal = SubmittedPersonalData.ofStartForm(form, values, persons);
+        Set<String> subjects = personal.personsIncluding(forms(definition));
+        models.files()
+                .process(definition.getId())
+                .taskParties()
+                .values()
+                .forEach(party -> subjects.add(persons.forSubject(party)));
+        Map<String, byte[]> subjectKeys = caseKeys.getOrCreate(subjects);
+        TreeMap<String, byte[]> usedKeys = new TreeMap<>(subjectKeys);
+        usedKeys.keySet().retainAll(personal.persons());
+        String jurisdiction = models.files().process(definition.getId()).jurisdictionOf(values);
+        return connection -> {
+            requireNoConfirmedErasure(connection, actor.personId());
+            CaseRepository cases = new CaseRepository(connection);
+            String number = newCaseNumber(connection, definition.getKey());
+            cases.insert(newEntity(
+                    actor,
+                    definition,
+                    title(form, values, definition),
+                    number,
+                    requestKey.hash(),
+                    requestKey.contentHash(usedKeys)));
+            cases.updateJurisdiction(number, jurisdiction);
+            beforeStart.accept(connection, number);
+            Map<String, Object> variables = new HashMap<>();
+            variables.put("applicant", actor.personId());
+            variables.put("caseNumber", number);
+            variables.put("organisation", actor.organisation());
+            form.fields().stream()
+                    .filter(field -> !field.personal())
+                    // set absent fields to null so that FEEL and JUEL can resolve them
+                    .forEach(field -> variables.put(field.key(), values.getOrDefault(field.key(), field.emptyValue())));
+            Map<String, String> commitments =
+                    personal.store(new PersonalFieldRepository(connection, keys), number, subjectKeys);
+            String root = runtime.startProcessInstanceById(definition.getId(), number, variables)
+                    .getProcessInstanceId();
+            new CaseEventRecorder(connection, root).recordEntered(commitments);
+            // a key may have been erased since it was created
+            caseKeys.requireNotErased(actor.personId());
+            subjectKeys.keySet().forEach(caseKeys::requireNotErased);
+            if (!deployer.isStillActive(
+                    connection, new ModelRevisionRef.DeployedVersion(definition.getKey(), definition.getVersion()))) {
+                throw new NotPermitted(VERSION_REPLACED, Map.of());
+            }
+            return number;
+        };
+    }
+
+    /**
+     * Rejects an applicant whose erasure is confirmed but unfinished, because the new case would be erased without
+     * review. Also locks pending requests so they cannot be confirmed until this transaction ends.
+     */
+    private static void requireNoConfirmedErasure(Connection connection, String applicant) {
+        if (new ErasureRepository(connection)
+                .lockOpen(applicant).stream().anyMatch(erasure -> erasure.state() == State.CONFIRMED)) {
+            throw new NotPermitted("person.erasing", Map.of());
+        }
+    }
+
+    /** Returns all forms of the process. Their subject keys are created up front so that clerks need not wait. */
+    private List<FormSchema> forms(ProcessDefinition definition) {
+        ProcessMetadata process = models.files().process(definition.getId());
+        return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
+                .distinct()
+                .map(key -> models.files().form(definition.getId(), key))
+                .toList();
+    }
+
+    private CaseEntity newEntity(
+            Actor actor, ProcessDefinition definition, String title, String number, String key, String content) {
+        return new CaseEntity(
+                number,
+                "",
+                definition.getKey(),
+                definition.getId(),
+                title,
+                actor.personId(),
+                actor.organisation(),
+                Status.OPEN,
+                clock.instant(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                key,
+                content);
+    }
+
+    private static String title(FormSchema form, Map<String, Object> values, ProcessDefinition definition) {
+        return form.title(values)
+                .orElse(Optional.ofNullable(definition.getName()).orElse(definition.getKey()));
+    }
+}

@@ -1,0 +1,191 @@
+package org.chancery.engine.cases;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.sql.Connection;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.cases.PartyService;
+import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.spi.privacy.CaseKeyProvider;
+import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.engine.task.PartyTaskListener;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.Sha256;
+import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.engine.TaskService;
+
+/**
+ * Implements the party service. An invitation is an HMAC under the party's subject key, so it is in no table and no
+ * record.
+ *
+ * @param decryptor decrypts a leaf's private part
+ */
+public record DefaultPartyService(
+        TransactionRunner transactions,
+        CaseAccessPolicy rights,
+        DeploymentResourceCache files,
+        TaskService tasks,
+        SubjectKeyStore keys,
+        Ledger ledger,
+        Function<Leaf, Optional<PrivatePart>> decryptor)
+        implements PartyService {
+
+    /** Bounds the records that an applicant can add to a case, for each party. */
+    private static final int MAX_REPLACEMENTS = 20;
+
+    @Override
+    public List<Party> list(Actor actor, String caseNumber) {
+        return transactions.run(connection -> {
+            CaseEntity file = requireVisible(connection, actor, caseNumber);
+            Map<String, String> joined = new PartyRepository(connection).findJoined(caseNumber);
+            Set<String> unbound = findUnbound(connection, file);
+            Set<String> names = new TreeSet<>(
+                    files.process(file.definitionId()).taskParties().values());
+            names.addAll(joined.keySet());
+            return names.stream()
+                    .map(name -> {
+                        boolean invitable =
+                                unbound.contains(name) && actor.personId().equals(file.applicant());
+                        return new Party(
+                                name,
+                                Optional.ofNullable(joined.get(name)),
+                                CaseSubjectIds.of(file).forSubject(name),
+                                invitable,
+                                invitable ? invitation(connection, file, name) : Optional.empty());
+                    })
+                    .toList();
+        });
+    }
+
+    @Override
+    public void replaceInvitation(Actor actor, String caseNumber, String party) {
+        CaseEntity known = transactions.run(connection -> requireInvitable(connection, actor, caseNumber, party));
+        // A party that a migration has added has no key yet.
+        new CaseKeyProvider(keys).getOrCreate(List.of(CaseSubjectIds.of(known).forSubject(party)));
+        transactions.executeWithRetry(actor, connection -> {
+            new CaseRepository(connection).lock(caseNumber);
+            CaseEntity file = requireInvitable(connection, actor, caseNumber, party);
+            PartyRepository parties = new PartyRepository(connection);
+            long replacements = parties.countReplacements(caseNumber, party);
+            if (replacements >= MAX_REPLACEMENTS) {
+                throw new NotPermitted("party.too-many-invitations", Map.of("most", MAX_REPLACEMENTS));
+            }
+            parties.put(caseNumber, party, replacements + 1, null);
+            CaseEventRecorder events = new CaseEventRecorder(connection, file.rootId());
+            events.add(events.newTransition("invitation-replaced").with("party", party));
+        });
+    }
+
+    @Override
+    public Invitation preview(Actor actor, String caseNumber, String invitation) {
+        return transactions.run(connection -> requireAcceptable(connection, actor, caseNumber, invitation));
+    }
+
+    @Override
+    public void join(Actor actor, String caseNumber, String invitation) {
+        preview(actor, caseNumber, invitation); // so that nobody without an invitation can lock a case
+        transactions.executeWithRetry(actor, connection -> {
+            CaseRepository cases = new CaseRepository(connection);
+            cases.lock(caseNumber);
+            String party =
+                    requireAcceptable(connection, actor, caseNumber, invitation).party();
+            CaseEntity file = cases.findByNumber(caseNumber).orElseThrow();
+            PartyRepository parties = new PartyRepository(connection);
+            parties.put(caseNumber, party, parties.countReplacements(caseNumber, party), actor.personId());
+            CaseEventRecorder events = new CaseEventRecorder(connection, file.rootId());
+            events.add(events.newTransition("party-joined")
+                    .with("party", party)
+                    .withPerson("subject", CaseSubjectIds.of(file).forSubject(party)));
+            tasks.createTaskQuery()
+                    .processInstanceBusinessKey(caseNumber)
+                    .list()
+                    .forEach(task -> PartyTaskListener.assign(task.getId(), party));
+        });
+    }
+
+    private Invitation requireAcceptable(Connection connection, Actor actor, String caseNumber, String given) {
+        Supplier<NotPermitted> invalid = () -> new NotPermitted("party.invalid-invitation", Map.of());
+        CaseEntity file =
+                new CaseRepository(connection).findByNumber(caseNumber).orElseThrow(invalid);
+        if (new PartyRepository(connection).findParticipants(file).contains(actor.personId())) {
+            throw new NotPermitted("party.already-in-case", Map.of());
+        }
+        String party = findUnbound(connection, file).stream()
+                .filter(name -> invitation(connection, file, name)
+                        .filter(valid -> MessageDigest.isEqual(
+                                valid.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8)))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow(invalid);
+        new CaseKeyProvider(keys).requireNotErased(actor.personId());
+        if (hasWorkedOn(connection, file, actor.personId())) {
+            throw new NotPermitted("party.worked-on-case", Map.of());
+        }
+        return new Invitation(party, file.definitionId(), file.title());
+    }
+
+    /** Any record counts, not only a completed task: also a claim, a document, a paused clock or a repair. */
+    private boolean hasWorkedOn(Connection connection, CaseEntity file, String personId) {
+        return tasks.createTaskQuery()
+                                .processInstanceBusinessKey(file.number())
+                                .taskAssignee(personId)
+                                .count()
+                        > 0
+                || new CaseLeafRepository(connection)
+                        .findByCase(file.number()).stream()
+                                .flatMap(
+                                        leaf -> decryptor.apply(ledger.leaf(leaf)).flatMap(PrivatePart::actor).stream())
+                                .anyMatch(personId::equals);
+    }
+
+    /** Returns the parties that someone can still join as. */
+    private Set<String> findUnbound(Connection connection, CaseEntity file) {
+        Set<String> names =
+                new HashSet<>(files.process(file.definitionId()).taskParties().values());
+        names.removeAll(
+                new PartyRepository(connection).findJoined(file.number()).keySet());
+        return file.endedAt().isPresent() ? Set.of() : names;
+    }
+
+    private Optional<String> invitation(Connection connection, CaseEntity file, String party) {
+        String message = "invitation\0" + new PartyRepository(connection).countReplacements(file.number(), party);
+        return keys.find(CaseSubjectIds.of(file).forSubject(party))
+                .map(key -> Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.hmac(key, message)));
+    }
+
+    private CaseEntity requireInvitable(Connection connection, Actor actor, String caseNumber, String party) {
+        CaseEntity file = requireVisible(connection, actor, caseNumber);
+        if (!actor.personId().equals(file.applicant())
+                || !findUnbound(connection, file).contains(party)) {
+            throw new NotPermitted("party.not-invitable", Map.of());
+        }
+        return file;
+    }
+
+    private CaseEntity requireVisible(Connection connection, Actor actor, String caseNumber) {
+        CaseRepository cases = new CaseRepository(connection);
+        return cases.findByNumber(caseNumber)
+                .filter(file -> rights.baseVisibility(actor, file, cases).isPresent())
+                .orElseThrow(() -> new NotFound("case", caseNumber));
+    }
+}

@@ -1,0 +1,137 @@
+package org.chancery.engine.cases;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.sql.Connection;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.transparency.PublicCaseService;
+import org.chancery.engine.api.transparency.PublicCaseService.Field;
+import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseArchive;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.engine.template.StartClockTask;
+import org.chancery.ledger.Sha256;
+
+/** Reads guides from the deployed models, and tracking and performance data from the cases of one shard. */
+public record DefaultPublicCaseService(TransactionRunner transactions, DeploymentResourceCache files, Clock clock)
+        implements PublicCaseService {
+
+    private static final int MAX_SAMPLE = 50_000;
+
+    /** Crockford's base 32, which omits the letters that look like digits. Twelve of them have 60 bits. */
+    private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+    private static final int CODE_LENGTH = 12;
+
+    @Override
+    public Guide guide(String definitionId) {
+        ProcessMetadata process = files.process(definitionId);
+        return new Guide(
+                process.startForm().stream()
+                        .flatMap(form -> files.form(definitionId, form).fields().stream())
+                        .filter(field -> field.limits().required() && !field.readOnly())
+                        .map(field -> new Field(field.key(), field.label()))
+                        .toList(),
+                process.taskGroups().values().stream()
+                        .flatMap(groups -> groups.stream().sorted())
+                        .filter(group -> !group.contains("{")) // an expression
+                        .distinct()
+                        .toList(),
+                process.steps().values().stream()
+                        .flatMap(step -> step.template().stream())
+                        .flatMap(task ->
+                                task instanceof StartClockTask start ? Stream.of(start.limits()) : Stream.empty())
+                        .findFirst(),
+                process.legalBasis());
+    }
+
+    @Override
+    public Optional<String> findTrackingCode(Actor actor, String caseNumber) {
+        return transactions.run(connection -> new CaseRepository(connection)
+                .findByNumber(caseNumber)
+                .filter(found -> found.applicant().equals(actor.personId())
+                        || new CaseRepository(connection).findFiler(caseNumber).equals(Optional.of(actor.personId())))
+                .flatMap(found -> code(connection, found))
+                .map(code -> code.replaceAll("(.{4})(?=.)", "$1-")));
+    }
+
+    @Override
+    public CaseService.Summary track(String caseNumber, String code) {
+        byte[] given = code.toUpperCase(Locale.ROOT)
+                .replaceAll("[\\s-]", "")
+                .replace('O', '0')
+                .replaceAll("[IL]", "1")
+                .getBytes(StandardCharsets.UTF_8);
+        CaseEntity found = transactions
+                .run(connection -> new CaseRepository(connection)
+                        .findSummary(caseNumber)
+                        .filter(candidate -> code(connection, candidate)
+                                .filter(right -> MessageDigest.isEqual(right.getBytes(StandardCharsets.UTF_8), given))
+                                .isPresent()))
+                .orElseThrow(() -> new EngineException.NotFound("case", caseNumber));
+        return new CaseService.Summary(
+                found.number(),
+                found.service(),
+                "",
+                found.status(),
+                found.startedAt(),
+                found.endedAt(),
+                found.promisedAt(),
+                found.statutoryAt());
+    }
+
+    /** Derives the code from the case's secret salt, so that nothing is stored and every node agrees. */
+    private static Optional<String> code(Connection connection, CaseEntity found) {
+        return new CaseLeafRepository(connection).salt(found.rootId()).map(salt -> {
+            byte[] mac = Sha256.hmac(salt, "tracking\0" + found.number());
+            StringBuilder code = new StringBuilder();
+            for (int i = 0; i < CODE_LENGTH; i++) {
+                code.append(ALPHABET.charAt(Math.floorMod(mac[i], ALPHABET.length())));
+            }
+            return code.toString();
+        });
+    }
+
+    @Override
+    public Map<String, Performance> performance() {
+        record Ended(String service, Duration duration, boolean hadDeadline, boolean late) {}
+        List<Ended> cases = transactions.run(connection -> CaseArchive.of(connection)
+                .query(projection -> Jdbc.query(
+                        projection,
+                        "select SERVICE_, ENDED_AT_ - STARTED_AT_, PROMISED_AT_, CLOSED_LATE_AT_ from CH_CASE where ENDED_AT_ >= ?"
+                                + " and STATUS_ not in ('WITHDRAWN', 'TERMINATED') order by ENDED_AT_ desc limit ?",
+                        row -> new Ended(
+                                row.getString(1),
+                                Duration.ofMillis(row.getLong(2)),
+                                row.getObject(3) != null,
+                                row.getObject(4) != null),
+                        clock.instant().minus(PERFORMANCE_PERIOD),
+                        MAX_SAMPLE)));
+        return cases.stream()
+                .collect(Collectors.groupingBy(
+                        Ended::service,
+                        Collectors.collectingAndThen(
+                                Collectors.toList(),
+                                all -> new Performance(
+                                        all.stream().map(Ended::duration).toList(),
+                                        all.stream().filter(Ended::hadDeadline).count(),
+                                        all.stream()
+                                                .filter(one -> one.hadDeadline() && one.late())
+                                                .count()))));
+    }
+}

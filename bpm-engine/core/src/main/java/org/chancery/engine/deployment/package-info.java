@@ -1,0 +1,2 @@
+/** Deploys models to Operaton's repository, and reads them back. */
+package org.chancery.engine.deployment;

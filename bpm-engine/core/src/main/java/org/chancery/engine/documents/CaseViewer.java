@@ -1,0 +1,53 @@
+package org.chancery.engine.documents;
+
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.spi.cases.CaseEntity;
+
+/**
+ * A user and a case that they may see.
+ *
+ * @param staff whether their department has or had a task in the case; never true for the applicant or a party
+ * @param parties the person id of each party that has joined, by name
+ */
+record CaseViewer(Actor actor, CaseEntity file, Visibility visibility, boolean staff, Map<String, String> parties) {
+
+    boolean isApplicant() {
+        return is(file.applicant());
+    }
+
+    /** Returns the name of the party as which the viewer has joined. */
+    Optional<String> party() {
+        return parties.keySet().stream().filter(name -> is(parties.get(name))).findFirst();
+    }
+
+    /** Returns whether the person is the applicant or a party. */
+    boolean isParticipant(String personId) {
+        return personId.equals(file.applicant()) || parties.containsValue(personId);
+    }
+
+    boolean is(String personId) {
+        return actor.personId().equals(personId);
+    }
+
+    String caseNumber() {
+        return file.number();
+    }
+
+    CaseViewer requireStaff() {
+        if (!staff) {
+            throw new NotPermitted("document.staff-only", Map.of());
+        }
+        return this;
+    }
+
+    CaseViewer requireOpen() {
+        if (file.endedAt().isPresent()) {
+            throw new NotPermitted("document.case-ended", Map.of());
+        }
+        return this;
+    }
+}

@@ -1,0 +1,52 @@
+package org.chancery.engine.documents;
+
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.model.ProcessMetadata;
+
+/**
+ * Decides which staff may open the applicant's documents: those with an open task for which the model grants access. By
+ * default, a task grants access if its form already shows every personal field of the application.
+ */
+record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files) {
+
+    boolean allows(CaseViewer viewer) {
+        return viewer.staff()
+                && tasks.inbox(viewer.actor(), viewer.caseNumber()).stream()
+                        .anyMatch(task -> grantsAccess(task, viewer.file().definitionId()));
+    }
+
+    private boolean grantsAccess(UserTaskService.Task task, String caseDefinitionId) {
+        ProcessMetadata process = files.process(task.definitionId());
+        Boolean declared = process.opensDocuments().get(task.element());
+        if (declared != null) {
+            return declared;
+        }
+        if (EngineModules.collect(EngineModule::followUpProcesses).contains(task.service())) {
+            return true; // a follow-up has no application form to compare with
+        }
+        List<String> personal = fields(
+                        caseDefinitionId, files.process(caseDefinitionId).startForm())
+                .stream()
+                .filter(FormField::takesPersonal)
+                .map(FormField::key)
+                .toList();
+        List<String> shown =
+                fields(
+                                task.definitionId(),
+                                Optional.ofNullable(process.taskForms().get(task.element())))
+                        .stream()
+                        .map(FormField::key)
+                        .toList();
+        return !personal.isEmpty() && shown.containsAll(personal);
+    }
+
+    private List<FormField> fields(String definitionId, Optional<String> form) {
+        return form.map(key -> files.form(definitionId, key).fields()).orElse(List.of());
+    }
+}

@@ -1,0 +1,113 @@
+package org.chancery.engine.documents;
+
+import static org.chancery.engine.api.json.JsonCodec.JSON;
+import static org.chancery.engine.documents.CaseDocumentStore.SALT_BYTES;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.module.ServiceTaskContext.Attachment;
+import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.SubjectKeyStore;
+
+/** Reads and decrypts the parts that the {@link DocumentContentStore} has written. */
+public record DocumentContentReader(
+        SubjectKeyStore keys, Ledger ledger, Function<Leaf, Optional<PrivatePart>> privatePartReader) {
+
+    static final String PATH = "content";
+
+    /** See {@link ServiceTaskContext#findNewestDocument}. */
+    public Optional<Attachment> findNewest(Connection connection, String number, Optional<String> attachedBy) {
+        CaseEntity file = new CaseRepository(connection).findByNumber(number).orElseThrow();
+        return DocumentRow.findByCase(connection, number).stream()
+                .filter(row -> !row.withdrawn())
+                .filter(row -> attachedBy.isEmpty() || attachedBy.get().equals(authorOf(connection, file, row)))
+                // by record, because two documents can have the same timestamp
+                .max(Comparator.comparingLong(row ->
+                        ledger.find(RecordId.parse(row.id())).orElseThrow().index()))
+                .flatMap(row -> open(connection, number, row));
+    }
+
+    private static String authorOf(Connection connection, CaseEntity file, DocumentRow row) {
+        return row.by().equals(file.applicant())
+                ? "applicant"
+                : new PartyRepository(connection)
+                        .findName(file.number(), row.by())
+                        .orElse(row.organisation());
+    }
+
+    private Optional<Attachment> open(Connection connection, String number, DocumentRow row) {
+        return JointKey.decrypt(keys, CaseDocumentStore.encryptionContext(number, row.id()), row.encryptedLabel())
+                .flatMap(label -> read(number, row.address(), findRecordIds(connection, number, row.address()))
+                        .map(content -> {
+                            CaseDocumentStore.verify(
+                                    row.id(), row.commitment(), Arrays.copyOf(label, SALT_BYTES), content);
+                            String name =
+                                    new String(label, SALT_BYTES, label.length - SALT_BYTES, StandardCharsets.UTF_8);
+                            return new Attachment(name, JointKey.readSubjects(row.encryptedLabel()), content);
+                        }));
+    }
+
+    /**
+     * @param records see {@link #findRecordIds}
+     * @return empty if one of the subject keys is gone
+     */
+    Optional<byte[]> read(String number, String address, List<UUID> records) {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (int part = 0; part < records.size(); part++) {
+            Optional<byte[]> plain =
+                    JointKey.decrypt(keys, encryptionContext(number, address, part), readCiphertext(records.get(part)));
+            if (plain.isEmpty()) {
+                return Optional.empty();
+            }
+            content.writeBytes(plain.get());
+        }
+        return Optional.of(content.toByteArray());
+    }
+
+    private byte[] readCiphertext(UUID record) {
+        String failure = "the record " + RecordId.format(record) + " does not contain the expected document part";
+        PrivatePart part = ledger.find(record)
+                .map(committed -> ledger.leaf(committed.index()))
+                .flatMap(privatePartReader)
+                .orElseThrow(() -> new EngineException.Failed(failure, null));
+        try {
+            return Base64.getDecoder()
+                    .decode(JSON.readTree(part.withheld()).path("0").path(PATH).asText());
+        } catch (IOException e) {
+            throw new EngineException.Failed(failure, e);
+        }
+    }
+
+    static List<UUID> findRecordIds(Connection connection, String number, String address) {
+        new CaseRepository(connection).findByNumber(number); // it may be archived
+        return Jdbc.query(
+                connection,
+                "select RECORD_ from CH_CONTENT where CASE_NUMBER_ = ? and ADDRESS_ = ? order by PART_",
+                row -> RecordId.parse(row.getString(1)),
+                number,
+                address);
+    }
+
+    static String encryptionContext(String number, String address, int part) {
+        return "content " + number + " " + address + " " + part;
+    }
+}

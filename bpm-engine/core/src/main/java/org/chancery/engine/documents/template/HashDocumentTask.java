@@ -1,0 +1,70 @@
+package org.chancery.engine.documents.template;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.spi.expression.StaticType;
+import org.chancery.engine.spi.module.ServiceTaskContext;
+import org.chancery.engine.spi.privacy.PersonalValue;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateProperties;
+import org.chancery.engine.spi.template.TemplateTask;
+import org.chancery.ledger.Sha256;
+
+/**
+ * Stores the SHA-256 of the case's newest document, in lower-case hex. Ends with the BPMN error {@code missing} if there
+ * is no such document, or if it cannot be decrypted.
+ *
+ * <p>The hash is not salted and survives erasure. Whoever can guess the document can confirm the guess with it.
+ *
+ * @param fileNameIn the variable for the file name, which is encrypted for the same people as the document
+ * @param attachedBy {@code applicant} or an organisation's code; empty for anyone's document
+ */
+record HashDocumentTask(String hashIn, Optional<String> fileNameIn, Optional<String> attachedBy)
+        implements TemplateTask {
+
+    private static final Property HASH_IN = Property.required("hashIn", TemplateProperties.VARIABLE);
+    private static final Property FILE_NAME_IN = Property.optional("fileNameIn", TemplateProperties.VARIABLE);
+    private static final Property ATTACHED_BY = Property.optional("attachedBy", TemplateProperties.CODE);
+
+    static final TaskTemplate TEMPLATE = new TaskTemplate(
+            "hashDocument",
+            TemplateDescriptor.Shape.SERVICE_TASK,
+            List.of(HASH_IN, FILE_NAME_IN, ATTACHED_BY),
+            task -> {
+                String hashIn = task.getTarget(HASH_IN);
+                Optional<String> fileNameIn = task.find(FILE_NAME_IN).map(name -> task.getTarget(FILE_NAME_IN));
+                task.require(FILE_NAME_IN, !fileNameIn.equals(Optional.of(hashIn)));
+                return new HashDocumentTask(hashIn, fileNameIn, task.find(ATTACHED_BY));
+            });
+
+    @Override
+    public void run(Context handlerContext) {
+        ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
+        ServiceTaskContext.Attachment document = context.findNewestDocument(attachedBy)
+                .orElseThrow(
+                        () -> context.error("missing", new EngineException.NotPermitted("document.missing", Map.of())));
+        context.setVariable(hashIn, Sha256.hex(document.content()));
+        fileNameIn.ifPresent(variable -> context.setPersonalVariable(
+                variable, new PersonalValue(document.name(), document.subjects(), Set.of())));
+    }
+
+    @Override
+    public Map<String, StaticType> outputs() {
+        return Map.of(hashIn, StaticType.STRING);
+    }
+
+    @Override
+    public Set<String> personalOutputs() {
+        return fileNameIn.map(Set::of).orElse(Set.of());
+    }
+
+    @Override
+    public boolean throwsErrors() {
+        return true;
+    }
+}

@@ -1,0 +1,112 @@
+package org.chancery.engine.erasure;
+
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.api.erasure.ErasureService.Erasure;
+import org.chancery.engine.api.erasure.ErasureService.State;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.SubjectKeyStore;
+
+/**
+ * Executes the erasure of persons in cases.
+ *
+ * <p>An applicant's key encrypts their data in all their cases. Each case therefore gets its own erasure id and
+ * records, so that no record refers to two cases. Timing can still link them: the records are adjacent, have no actor,
+ * and share the legal basis, voters and times. See ADR 0006.
+ */
+public final class CaseErasureExecutor extends ErasureExecutor<Erasure> {
+
+    private final TransactionRunner transactions;
+    private final SubjectKeyStore keys;
+    private final Clock clock;
+
+    public CaseErasureExecutor(TransactionRunner transactions, SubjectKeyStore keys, Clock clock) {
+        this.transactions = transactions;
+        this.keys = keys;
+        this.clock = clock;
+    }
+
+    @Override
+    protected List<Erasure> findUnfinished() {
+        return transactions.run(connection -> new ErasureRepository(connection).findUnfinished());
+    }
+
+    @Override
+    protected Optional<Erasure> findById(String id) {
+        return transactions.run(connection -> new ErasureRepository(connection).findById(id));
+    }
+
+    @Override
+    protected void execute(Erasure erasure) {
+        propagateToOtherCases(erasure);
+        SubjectKeyStore.PurgeResult purge = keys.eraseAll(erasure.keys());
+        propagateToOtherCases(erasure); // a case may have been submitted before the key was destroyed
+        Set<String> erased = erasure.keys();
+        List<Erasure> confirmed =
+                transactions.run(connection -> new ErasureRepository(connection).findConfirmed(erasure.person()));
+        confirmed.stream()
+                .filter(related -> erased.containsAll(related.keys()))
+                .forEach(related -> recordErased(related, purge));
+    }
+
+    private void recordErased(Erasure known, SubjectKeyStore.PurgeResult purge) {
+        transactions.run(connection -> {
+            ErasureRepository erasures = new ErasureRepository(connection);
+            new CaseRepository(connection).lock(known.caseNumber());
+            Erasure erasure = erasures.findById(known.id()).orElseThrow();
+            if (isRecorded(erasure, purge)) {
+                return erasure;
+            }
+            erasures.markErased(erasure.id(), clock.instant(), purge.purged(), purge.pending());
+            CaseEntity caseEntity = new CaseRepository(connection)
+                    .findByNumber(erasure.caseNumber())
+                    .orElseThrow();
+            new ErasureEventRecorder(connection, caseEntity).recordErased(erasure, purge);
+            return erasure;
+        });
+    }
+
+    /** Creates an erasure in each of the applicant's other cases, with the same users and legal basis. */
+    private void propagateToOtherCases(Erasure erasure) {
+        List<CaseEntity> others = transactions.run(connection -> new CaseRepository(connection)
+                .findByApplicant(erasure.person()).stream()
+                        .filter(caseEntity -> !caseEntity.number().equals(erasure.caseNumber()))
+                        .filter(caseEntity -> new ErasureRepository(connection)
+                                .findNotDeclined(caseEntity.number(), erasure.person()).stream()
+                                        .noneMatch(related -> related.state() != State.REQUESTED))
+                        .toList());
+        others.forEach(caseEntity -> propagateTo(caseEntity, erasure));
+    }
+
+    private void propagateTo(CaseEntity caseEntity, Erasure source) {
+        transactions.run(connection -> {
+            Erasure related = new Erasure(
+                    RecordId.format(UUID.randomUUID()),
+                    caseEntity.number(),
+                    source.person(),
+                    Set.of(source.person()),
+                    source.legalBasis(),
+                    source.overriddenHolds(),
+                    State.CONFIRMED,
+                    source.requestedBy(),
+                    source.requestedAt(),
+                    source.decidedBy(),
+                    Optional.of(source.decidedAt().orElseGet(clock::instant).truncatedTo(ChronoUnit.MILLIS)),
+                    Optional.empty(),
+                    List.of(),
+                    List.of());
+            new ErasureRepository(connection).insert(related);
+            new ErasureEventRecorder(connection, caseEntity)
+                    .recordConfirmation(related, related.decidedBy(), related.keys());
+            return related;
+        });
+    }
+}

@@ -1,0 +1,2 @@
+/** The engine's side of the module interfaces. */
+package org.chancery.engine.module;

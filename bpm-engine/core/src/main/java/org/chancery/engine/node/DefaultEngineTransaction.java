@@ -1,0 +1,114 @@
+package org.chancery.engine.node;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.erasure.ErasureService;
+import org.chancery.engine.erasure.LegalHoldRepository;
+import org.chancery.engine.gate.GateTransaction;
+import org.chancery.engine.organisation.StaffRepository;
+import org.chancery.engine.persistence.CaseArchive;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.TransactionCaseHistory;
+import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.spi.cases.CaseHistoryReader;
+import org.chancery.engine.spi.cases.CaseLeafIndex;
+import org.chancery.engine.spi.cases.CaseStore;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.PartyStore;
+import org.chancery.engine.spi.cases.PersonalFieldStore;
+import org.chancery.engine.spi.cases.ProjectionReader;
+import org.chancery.engine.spi.cases.WaitingStep;
+import org.chancery.engine.spi.cases.WorkScope;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.task.ActorAuthority;
+import org.chancery.engine.waiting.ExternalTaskStep;
+import org.chancery.ledger.SubjectKeyStore;
+
+/** Gives modules the engine's repositories, on one connection. */
+record DefaultEngineTransaction(Connection connection) implements EngineTransaction {
+
+    @Override
+    public CaseStore cases() {
+        return new CaseRepository(connection);
+    }
+
+    @Override
+    public PartyStore parties() {
+        return new PartyRepository(connection);
+    }
+
+    @Override
+    public PersonalFieldStore personalFields(SubjectKeyStore keys) {
+        return new PersonalFieldRepository(connection, keys);
+    }
+
+    @Override
+    public CaseLeafIndex leaves() {
+        return new CaseLeafRepository(connection);
+    }
+
+    @Override
+    public CaseHistoryReader history() {
+        return new TransactionCaseHistory(connection);
+    }
+
+    @Override
+    public ProjectionReader projection() {
+        return CaseArchive.of(connection);
+    }
+
+    @Override
+    public Optional<OrganisationService.Member> findStaff(String personId) {
+        return new StaffRepository(connection).find(personId);
+    }
+
+    @Override
+    public WorkScope workScopeOf(Actor user) {
+        return ActorAuthority.of(user).own();
+    }
+
+    @Override
+    public List<WaitingStep> findWaitingSteps(String template) {
+        return ExternalTaskStep.findAll(connection, template);
+    }
+
+    @Override
+    public Optional<WaitingStep> findWaitingStep(String executionId, Optional<String> template) {
+        return template.isPresent()
+ ? ExternalTaskStep.find(connection, executionId, template.get())
+ : ExternalTaskStep.find(connection, executionId);
+    }
+
+    @Override
+    public void annotate(BusinessTransition transition) {
+        transition.root().ifPresent(new CaseRepository(connection)::findByRoot); // the record needs the case's rows
+        GateTransaction.of(connection).ifPresent(transaction -> transaction.annotate(transition));
+    }
+
+    @Override
+    public long increment(String counter) {
+        return new RegisterRepository(connection).next(counter);
+    }
+
+    @Override
+    public void requireNoLegalHold(String caseNumber) {
+        cases().lock(caseNumber);
+        if (new LegalHoldRepository(connection).find(caseNumber).isPresent()) {
+            throw new EngineException.NotPermitted("erasure.legal-hold", Map.of("cases", caseNumber));
+        }
+    }
+
+    @Override
+    public boolean isBeingErased(String personId) {
+        return new ErasureRepository(connection).lockOpen(personId).stream().anyMatch(erasure -> erasure.state() == ErasureService.State.CONFIRMED);
+    }
+}

@@ -1,0 +1,50 @@
+package org.chancery.engine.node;
+
+import java.sql.Connection;
+import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.proof.NodeSigningKey;
+import org.operaton.bpm.engine.impl.util.ClockUtil;
+
+/**
+ * Records this node's record signing key in the ledger once, as a {@code node-key} transition with the {@code node} and
+ * its {@code key}. Verifiers can then detect records signed in this node's name with another key.
+ */
+final class NodeKeyRecorder implements Runnable {
+
+    private static final String REGISTER = "node-key";
+
+    private final TransactionRunner transactions;
+    private final String node;
+    private final NodeSigningKey key;
+    private boolean recorded;
+
+    NodeKeyRecorder(TransactionRunner transactions, String node, NodeSigningKey key) {
+        this.transactions = transactions;
+        this.node = node;
+        this.key = key;
+    }
+
+    @Override
+    public void run() {
+        if (!recorded) {
+            transactions.run(this::insertIfAbsent);
+            recorded = true;
+        }
+    }
+
+    private boolean insertIfAbsent(Connection connection) {
+        boolean inserted = new RegisterRepository(connection).putIfAbsent(REGISTER, key.text(), node);
+        if (inserted) {
+            CaseEventRecorder.annotate(
+                    connection,
+                    new BusinessTransition(
+                                    "node-key", ClockUtil.getCurrentTime().toInstant())
+                            .with("node", node)
+                            .with("key", key.text()));
+        }
+        return inserted;
+    }
+}

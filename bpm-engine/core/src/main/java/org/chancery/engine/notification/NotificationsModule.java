@@ -1,0 +1,108 @@
+package org.chancery.engine.notification;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.notification.NotificationChannel;
+import org.chancery.engine.api.notification.NotificationService;
+import org.chancery.engine.module.EngineComponents;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.spi.cases.CaseTable;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateExtension;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Notifies applicants and parties of changes to their cases. */
+public final class NotificationsModule implements ServiceExtension, CaseExtension, TemplateExtension {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NotificationsModule.class);
+
+    @Override
+    public String id() {
+        return "notifications";
+    }
+
+    @Override
+    public void register(ModuleContext context) {
+        EngineComponents c = EngineComponents.of(context);
+        List<NotificationChannel> channels = c.config().channels();
+        c.services()
+                .register(
+                        NotificationService.class,
+                        new DefaultNotificationService(
+                                c.transactions(),
+                                c.keys(),
+                                channels,
+                                c.clock(),
+                                c.config().retention().notifications()),
+                        CrossShardNotificationService.class);
+        c.leaderTasks().add(new MissedDeadlineNotifier(c.transactions(), c.clock()));
+        for (NotificationChannel channel : channels) {
+            c.leaderTasks().add(new OutboxDispatcher(channel, c.transactions(), c.models(), c.keys(), c.clock()));
+        }
+    }
+
+    @Override
+    public List<TaskTemplate> taskTemplates() {
+        return List.of(SendNoticeTask.TEMPLATE);
+    }
+
+    @Override
+    public void onCaseStarted(String caseNumber, InstantSource clock) {
+        Context.getCommandContext()
+                .registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));
+    }
+
+    @Override
+    public void onCaseChanged(String caseNumber, InstantSource clock) {
+        Context.getCommandContext()
+                .registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock));
+    }
+
+    @Override
+    public void onPartyTask(
+            Connection connection, CaseEntity subject, String personId, Instant at, Optional<Instant> due) {
+        new NotificationRepository(connection).addForParty(subject, personId, NotificationService.Kind.TASK, at, due);
+    }
+
+    /** Copies the applicant's addresses to the new case's shard if it has none. */
+    @Override
+    public void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {
+        if (shards.all().size() == 1) {
+            return;
+        }
+        try {
+            NotificationService target =
+                    shards.engine(shards.shardOf(caseNumber)).service(NotificationService.class);
+            if (target.contacts(applicant).isEmpty()) {
+                shards.engines().stream()
+                        .flatMap(shard -> shard.service(NotificationService.class).contacts(applicant).stream())
+                        .distinct()
+                        .toList()
+                        .forEach(contact -> target.replicateContact(applicant, contact));
+            }
+        } catch (EngineException e) {
+            LOG.warn(
+                    "Notifications for case {} will be shown but not sent until an address is set: {}",
+                    caseNumber,
+                    e.code());
+        }
+    }
+
+    @Override
+    public List<CaseTable> caseTables() {
+        return List.of(
+                CaseTable.byNumber("CH_NOTIFICATION", "CASE_NUMBER_"),
+                CaseTable.byNumber("CH_NOTIFICATION_OUTBOX", "CASE_NUMBER_").pendingWhile("NEXT_AT_ is not null"));
+    }
+}

@@ -1,0 +1,16 @@
+package org.chancery.engine.routing;
+
+import java.util.Optional;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.engine.api.cases.CaseCertificationService;
+
+/** Looks up the description of a finding in every shard. */
+public interface CrossShardCaseCertificationService extends CaseCertificationService, CoreCrossShardService {
+
+    @Override
+    default Optional<FindingDescription> describe(ConformanceFinding finding) {
+        return shards().engines().stream()
+                .flatMap(shard -> shard.certifications().describe(finding).stream())
+                .findFirst();
+    }
+}

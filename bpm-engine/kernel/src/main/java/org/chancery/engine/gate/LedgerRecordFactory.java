@@ -1,0 +1,224 @@
+package org.chancery.engine.gate;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.zip.DeflaterInputStream;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.RecordId;
+import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.api.value.CanonicalJson;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.record.ParsedRecord;
+import org.chancery.engine.spi.record.RecordDigests;
+import org.chancery.ledger.GroupCipher;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.LedgerException;
+import org.chancery.ledger.proof.NodeSigningKey;
+
+/** Builds the record of a transaction: a public part (canonical JSON, RFC 8785) and an encrypted private part. */
+public final class LedgerRecordFactory {
+
+    /**
+     * The record format version; tables are versioned separately (ADR 0030). Increment it when the format changes, and
+     * keep reading older versions. A mixed-version cluster writes the older format.
+     */
+    public static final int VERSION = 3;
+
+    /** A record that is ready to be proposed, with the metadata that the database stores about it. */
+    record PreparedRecord(LedgerEntry entry, String kind, Map<String, CasePseudonymRegistry.CaseIdentity> cases) {
+        List<String> caseNumbers() {
+            return cases.values().stream()
+                    .map(CasePseudonymRegistry.CaseIdentity::number)
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    private final String node;
+    private final Clock clock;
+    private final GatedSchema schema;
+    private final GroupCipher cipher;
+    private final Optional<NodeSigningKey> key;
+    private final CasePseudonymRegistry names;
+    private final SecureRandom random = new SecureRandom();
+
+    /** @param key the key that signs this node's records; empty if they are unsigned */
+    LedgerRecordFactory(
+            String node, Clock clock, GatedSchema schema, GroupCipher cipher, Optional<NodeSigningKey> key) {
+        this.node = node;
+        this.clock = clock;
+        this.schema = schema;
+        this.cipher = cipher;
+        this.key = key;
+        this.names = new CasePseudonymRegistry(schema);
+    }
+
+    CasePseudonymRegistry names() {
+        return names;
+    }
+
+    /** Creates the record of an engine transaction. May add a row to the transaction: the salt of a new case. */
+    PreparedRecord create(GateTransaction transaction, Connection connection, long term) throws SQLException {
+        transaction.releaseUnchangedCases();
+        InactiveColumnFilter.strip(transaction, connection);
+        Map<String, CasePseudonymRegistry.CaseIdentity> cases = new LinkedHashMap<>();
+        for (BusinessTransition transition : transaction.transitions()) {
+            if (transition.root().isPresent()
+                    && !cases.containsKey(transition.root().get())) {
+                String root = transition.root().get();
+                cases.put(root, names.resolve(root, connection, transaction.images()));
+            }
+        }
+        RowChangeClassifier changes = new RowChangeClassifier(transaction.images());
+        String kind =
+                transaction.transitions().stream().anyMatch(one -> one.type().equals(ActiveSchemaVersion.CHANGED))
+                        ? "schema"
+                        : changes.kind(!transaction.transitions().isEmpty());
+        List<BusinessTransition> compacted = TransitionCompactor.compact(transaction.transitions());
+        Instant time = compacted.isEmpty() ? now() : compacted.getFirst().at().truncatedTo(ChronoUnit.MILLIS);
+        compacted.addAll(changes.transitions(compacted.isEmpty(), time));
+        PublicTransitionEncoder transitions = new PublicTransitionEncoder(compacted, cases, time);
+        Optional<byte[]> caseSalt = transitions.singleCase().map(CasePseudonymRegistry.CaseIdentity::salt);
+        byte[] fresh = caseSalt.isPresent() ? new byte[0] : randomSeed();
+        UUID id = CommandIdContext.next().orElseGet(UUID::randomUUID);
+        byte[] seed = caseSalt.map(salt -> ValueCommitments.seed(salt, id)).orElse(fresh);
+        PrivatePart part = new PrivatePart(
+                cases.values().stream()
+                        .map(CasePseudonymRegistry.CaseIdentity::number)
+                        .distinct()
+                        .toList(),
+                ActorContext.current().map(Actor::personId),
+                fresh,
+                transitions.withheld().isEmpty() ? new byte[0] : CanonicalJson.write(transitions.withheld()),
+                transaction.images(),
+                transaction.restored(),
+                transaction.archived(),
+                transaction.history());
+        ActiveSchemaVersion.require(connection, part.version());
+        Map<String, Object> members = header(id, kind, term, time);
+        members.putAll(transitions.commonMembers());
+        // A step that signals other cases is still its actor's step in the first case.
+        byte[] actorSalt = compacted.stream()
+                .flatMap(transition -> transition.root().stream())
+                .map(root -> cases.get(root).salt())
+                .findFirst()
+                .orElse(seed);
+        ActorContext.current().ifPresent(actor -> members.put("actor", actorMembers(actor, actorSalt)));
+        return new PreparedRecord(toEntry(id, members, transitions.encode(seed), part), kind, cases);
+    }
+
+    private byte[] randomSeed() {
+        byte[] seed = new byte[ValueCommitments.SALT_LENGTH];
+        random.nextBytes(seed);
+        return seed;
+    }
+
+    private static Map<String, String> actorMembers(Actor actor, byte[] salt) {
+        return Map.of("org", actor.organisation(), "key", RecordDigests.personKey(salt, actor.personId()));
+    }
+
+    /** Creates an engine record without row changes, such as a barrier. */
+    public LedgerEntry createEmpty(String kind, long term) {
+        UUID id = UUID.randomUUID();
+        Map<String, Object> members = header(id, kind, term, now());
+        members.put("transitions", List.of());
+        return new LedgerEntry(id, serialize(members), new byte[0]);
+    }
+
+    /**
+     * Creates the genesis record, which contains all rows of the newly created schema.
+     *
+     * @param upgrade the result of {@link ActiveSchemaVersion#upgradeTo}; a ledger may start at a later schema version
+     */
+    public LedgerEntry createGenesis(List<RowImage> rows, Optional<Map<String, Object>> upgrade, long term) {
+        Map<String, Object> created = new TreeMap<>(Map.of("type", "schema-created", "schema", schema.toString()));
+        upgrade.ifPresent(created::putAll);
+        UUID id = UUID.randomUUID();
+        return toEntry(
+                id,
+                header(id, "genesis", term, now()),
+                List.of(created),
+                new PrivatePart(List.of(), Optional.empty(), new byte[0], new byte[0], rows));
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    private Map<String, Object> header(UUID id, String kind, long term, Instant time) {
+        Map<String, Object> members = new TreeMap<>();
+        members.put("v", VERSION);
+        members.put("id", RecordId.format(id));
+        members.put("kind", kind);
+        members.put("node", node);
+        members.put("term", term);
+        members.put("time", time.toString());
+        return members;
+    }
+
+    private LedgerEntry toEntry(
+            UUID id, Map<String, Object> members, List<Map<String, Object>> transitions, PrivatePart part) {
+        members.put("transitions", transitions);
+        byte[] encrypted = encrypt(id, part, members);
+        byte[] bytes = serialize(members);
+        if (bytes.length > Ledger.MAX_PUBLIC_BYTES) {
+            // statuses stay readable for offline verifiers, because they revoke earlier receipts
+            members.put(
+                    "transitions",
+                    transitions.stream()
+                            .filter(transition -> "status".equals(transition.get("type")))
+                            .toList());
+            members.put(ParsedRecord.DEFLATED, deflate(CanonicalJson.write(transitions)));
+            bytes = serialize(members);
+        }
+        return new LedgerEntry(id, bytes, encrypted);
+    }
+
+    /** @throws LedgerException.TooLarge if witnesses would refuse to inflate the result */
+    private static String deflate(byte[] transitions) {
+        if (transitions.length > ParsedRecord.MAX_INFLATED_BYTES) {
+            throw new LedgerException.TooLarge("public", transitions.length, ParsedRecord.MAX_INFLATED_BYTES);
+        }
+        try (InputStream deflated = new DeflaterInputStream(new ByteArrayInputStream(transitions))) {
+            return RecordDigests.base64Url(deflated.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Serialises the record and signs it if the node has a key. The signature covers all other members. */
+    private byte[] serialize(Map<String, Object> members) {
+        byte[] record = CanonicalJson.write(members);
+        if (key.isEmpty()) {
+            return record;
+        }
+        Map<String, Object> signed = new TreeMap<>(members);
+        signed.put("signature", key.get().sign(record));
+        return CanonicalJson.write(signed);
+    }
+
+    private byte[] encrypt(UUID id, PrivatePart part, Map<String, Object> members) {
+        long micros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.parse((String) members.get("time")));
+        byte[] encrypted = cipher.encrypt(id, part.encode(schema, micros));
+        members.put("private", RecordDigests.hash(encrypted));
+        return encrypted;
+    }
+}

@@ -1,0 +1,31 @@
+package org.chancery.engine.scripting;
+
+import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.model.ProcessMetadataParser;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseUtil;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.operaton.bpm.engine.impl.util.xml.Element;
+
+/**
+ * Parses which facts of a process are public. The extension property {@code publicFacts} lists their names, separated
+ * by commas or spaces: variables read by conditions and decisions, and decision outputs. Unlisted facts may derive from
+ * personal data, so records contain only commitments to them.
+ */
+public final class PublicFacts implements BpmnParseListener {
+
+    @Override
+    public void parseProcess(Element process, ProcessDefinitionEntity definition) {
+        Map<String, String> properties = BpmnParseUtil.parseOperatonExtensionProperties(process);
+        if (properties != null) {
+            definition.setProperty(ProcessMetadataParser.PUBLIC_FACTS, BpmnDom.parseNames(properties.getOrDefault(ProcessMetadataParser.PUBLIC_FACTS, "")));
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    public static Set<String> of(ProcessDefinitionEntity definition) {
+        return definition.getProperty(ProcessMetadataParser.PUBLIC_FACTS) instanceof Set<?> names ? (Set<String>) names : Set.of();
+    }
+}

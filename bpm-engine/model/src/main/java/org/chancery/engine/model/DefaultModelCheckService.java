@@ -1,0 +1,59 @@
+package org.chancery.engine.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.workbench.ModelCheckService;
+import org.chancery.engine.spi.sql.TransactionRunner;
+
+/** Runs the checks of a deployment and additional ones. Read-only, so it also works on a standby. */
+public final class DefaultModelCheckService implements ModelCheckService {
+
+    /** Rules whose findings do not block a release. */
+    private static final List<ModelRule> WARNINGS =
+            List.of(ModelRule.eachElement(DecisionRules::checkBinding), DecisionRules.analyseTables(Result::warnings));
+
+    private final TransactionRunner transactions;
+    private final DeploymentTarget target;
+    private final ModelRuleChecker checker;
+
+    /** Rules that block a release from the workbench. They do not apply to direct deployments. */
+    private final List<ModelRule> releaseRules;
+
+    public DefaultModelCheckService(TransactionRunner transactions, DeploymentTarget target, ModelRuleChecker checker, EngineConfig config) {
+        this.transactions = transactions;
+        this.target = target;
+        this.checker = checker;
+        // Without a calendar there are no legal clocks, so the public service rules do not apply.
+        this.releaseRules = config.businessCalendar().isPresent()
+                ? List.of(new PublicServiceRule(
+                        config.services(), EngineModules.collect(EngineModule::followUpProcesses)))
+                : List.of();
+    }
+
+    @Override
+    public Result check(Actor actor, ModelFiles files) {
+        return transactions.run(connection -> {
+            DeploymentValidator validator = new DeploymentValidator(target, checker, files.resources(), true);
+            List<Finding> errors = new ArrayList<>(deploymentErrors(validator));
+            errors.addAll(validator.applyRules(releaseRules));
+            List<Finding> warnings = new ArrayList<>(validator.warnings());
+            warnings.addAll(validator.applyRules(WARNINGS));
+            return new Result(List.copyOf(errors), List.copyOf(warnings));
+        });
+    }
+
+    private static List<Finding> deploymentErrors(DeploymentValidator validator) {
+        try {
+            return validator.errors();
+        } catch (NotPermitted e) {
+            return List.of(new Finding("", "", e.code(), e.details()));
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package org.chancery.engine.model;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnScope;
+import org.chancery.engine.spi.model.ModelStep;
+import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.model.ProcessMetadata.Flow;
+import org.chancery.engine.spi.model.ProcessParser;
+import org.chancery.engine.spi.template.TemplateTask;
+import org.w3c.dom.Element;
+
+/** Reads the structure and settings of a process from its model. */
+public final class ProcessMetadataParser implements ProcessParser {
+
+    /** Extension property of the process: the facts that its records show in plaintext. */
+    public static final String PUBLIC_FACTS = "publicFacts";
+
+    /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
+    static final String WORKER_RESULTS = "workerResults";
+
+    /** Extension property of an external task: names of the variables passed to its worker; none by default. */
+    static final String WORKER_INPUTS = "workerInputs";
+
+    /** Extension property of an external task, see {@link ProcessMetadata#personalWorkerInputs}. */
+    static final String PERSONAL_WORKER_INPUTS = "personalWorkerInputs";
+
+    /** Extension property of a user task, see {@link ProcessMetadata#opensDocuments}. */
+    static final String OPENS_DOCUMENTS = "opensDocuments";
+
+    /** Extension property of the process: days, see {@link ProcessMetadata#retentionDays}. */
+    static final String RETENTION_DAYS = "retentionDays";
+
+    /** Extension property of the process, see {@link ProcessMetadata#jurisdiction}. */
+    static final String JURISDICTION = "jurisdiction";
+
+    /** Extension property of the process, whose only value is {@code main}; see {@link ProcessMetadata#mainShardOnly}. */
+    static final String SHARD = "shard";
+
+    /** Extension property of the process, see {@link ProcessMetadata#inboxColumns}. */
+    static final String INBOX_COLUMNS = "inboxColumns";
+
+    /** Extension property of the process, see {@link ProcessMetadata#reasonFields}. */
+    static final String REASON_FIELDS = "reasonFields";
+
+    /** Extension property of the process, see {@link ProcessMetadata#internalFacts}. */
+    static final String INTERNAL_FACTS = "internalFacts";
+
+    /** Extension property of the process. Applies only without a start form, since such a case has no applicant. */
+    static final String EX_OFFICIO = "exOfficio";
+
+    /** Extension property of the process, see {@link ProcessMetadata#openedBy}. */
+    static final String OPENED_BY = "openedBy";
+
+    private static final int MAX_RETENTION_DAYS = 36_525;
+
+    @Override
+    public Optional<ProcessMetadata> parse(ModelFiles files, String key) {
+        return ModelFile.readAll(files, ".bpmn")
+                .filter(file -> file.processKeys().anyMatch(key::equals))
+                .findFirst()
+                .map(file -> parse(file, key));
+    }
+
+    /**
+     * Parses a process; empty if the file does not contain it.
+     *
+     * @throws EngineException.Failed if the file is unreadable
+     */
+    public static Optional<ProcessMetadata> parse(byte[] bpmn, String key) {
+        ModelFile file = ModelFile.readDeployed(key, bpmn);
+        return file.graph().process(key).map(found -> parse(file, key));
+    }
+
+    public static ProcessMetadata parse(ModelFile file, String processKey) {
+        Map<String, String> taskForms = new LinkedHashMap<>();
+        Map<String, Set<String>> taskGroups = new LinkedHashMap<>();
+        Map<String, String> taskParties = new LinkedHashMap<>();
+        Map<String, Boolean> opensDocuments = new LinkedHashMap<>();
+        Map<String, String> names = new LinkedHashMap<>();
+        List<Flow> flows = new ArrayList<>();
+        Map<String, Set<String>> workerInputs = new LinkedHashMap<>();
+        Map<String, Set<String>> personalWorkerInputs = new LinkedHashMap<>();
+        Map<String, Set<String>> workerResults = new LinkedHashMap<>();
+        Optional<String> start = Optional.empty();
+        Optional<Integer> retention = Optional.empty();
+        BpmnScope scope = file.graph()
+                .process(processKey)
+                .orElseThrow(() -> new IllegalStateException("no process " + processKey + " in " + file.name()));
+        Element process = scope.element();
+        Set<String> separated = findSeparatedSteps(process);
+        Map<String, ModelStep> steps = new LinkedHashMap<>();
+        scope.allNodes()
+                .flatMap(node -> ModelStepParser.parse(node, separated.contains(node.id())).stream())
+                .forEach(step -> steps.put(step.id(), step));
+        Map<String, TemplateTask> templates = new HashMap<>();
+        steps.forEach((id, step) -> step.template().ifPresent(template -> templates.put(id, template)));
+        for (var element : BpmnDom.walk(process).toList()) {
+            if (element.hasAttribute("id")) {
+                names.put(element.getAttribute("id"), element.getAttribute("name"));
+            }
+            if (BpmnDom.isProperty(element, WORKER_RESULTS)) {
+                workerResults.put(BpmnDom.ownerId(element), BpmnDom.parseNames(element.getAttribute("value")));
+            } else if (BpmnDom.isProperty(element, WORKER_INPUTS)) {
+                workerInputs.put(BpmnDom.ownerId(element), BpmnDom.parseNames(element.getAttribute("value")));
+            } else if (BpmnDom.isProperty(element, PERSONAL_WORKER_INPUTS)) {
+                personalWorkerInputs.put(
+                        BpmnDom.ownerId(element), BpmnDom.parseNames(element.getAttribute("value")));
+            } else if (BpmnDom.isProperty(element, RETENTION_DAYS)) {
+                retention = parseDays(element.getAttribute("value"));
+            } else if (BpmnDom.is(element, "sequenceFlow")) {
+                flows.add(new Flow(
+                        element.getAttribute("id"),
+                        element.getAttribute("sourceRef"),
+                        element.getAttribute("targetRef")));
+            } else if (BpmnDom.is(element, "userTask")) {
+                BpmnDom.formKey(element).ifPresent(form -> taskForms.put(element.getAttribute("id"), form));
+                taskGroups.put(element.getAttribute("id"), candidateGroups(element));
+                PartyRule.of(element).ifPresent(party -> taskParties.put(element.getAttribute("id"), party));
+                BpmnDom.property(element, OPENS_DOCUMENTS)
+                        .ifPresent(value -> opensDocuments.put(element.getAttribute("id"), value.equals("true")));
+            } else if (BpmnDom.is(element, "startEvent") && element.getParentNode() == process && start.isEmpty()) {
+                start = BpmnDom.formKey(element);
+            }
+        }
+        Set<String> errors = BpmnDom.walk(file.root())
+                .filter(element -> BpmnDom.is(element, "error")
+                        && !element.getAttribute("errorCode").isBlank())
+                .map(element -> element.getAttribute("errorCode"))
+                .collect(Collectors.toUnmodifiableSet());
+        return new ProcessMetadata(
+                start,
+                taskForms,
+                taskGroups,
+                taskParties,
+                PartyRule.formParties(BpmnDom.walk(process)),
+                opensDocuments,
+                names,
+                steps,
+                flows,
+                separated,
+                workerInputs,
+                personalWorkerInputs,
+                workerResults,
+                errors,
+                retention,
+                BpmnDom.property(process, JURISDICTION),
+                BpmnDom.property(process, SHARD).isPresent(),
+                parseKeys(BpmnDom.property(process, INBOX_COLUMNS).orElse("")),
+                parseKeys(BpmnDom.property(process, REASON_FIELDS).orElse("reason, ground")),
+                BpmnDom.parseNames(BpmnDom.property(process, INTERNAL_FACTS).orElse("")),
+                MessageDeclarationParser.parse(file, process),
+                templates,
+                BpmnDom.parseNames(BpmnDom.property(process, OPENED_BY).orElse("")),
+                BpmnDom.property(process, "legalBasis").stream()
+                        .flatMap(provisions -> Arrays.stream(provisions.split("[;；]")))
+                        .map(String::strip)
+                        .filter(provision -> !provision.isEmpty())
+                        .toList(),
+                start.isEmpty() && declaresExOfficio(process));
+    }
+
+    private static List<String> parseKeys(String keys) {
+        return Arrays.stream(keys.split("[,\\s]+"))
+                .filter(key -> !key.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static Set<String> findSeparatedSteps(Element process) {
+        Set<String> separatedSteps = new HashSet<>();
+        BpmnDom.walk(process)
+                .filter(element -> BpmnDom.isProperty(element, SeparationRule.SEPARATE_FROM))
+                .forEach(element -> {
+                    separatedSteps.add(BpmnDom.ownerId(element));
+                    BpmnDom.parseNames(element.getAttribute("value")).stream()
+                            .filter(name -> !CrossProcessSeparationCheck.isCrossProcessReference(element, name))
+                            .forEach(separatedSteps::add);
+                });
+        return separatedSteps;
+    }
+
+    static boolean declaresExOfficio(Element process) {
+        return BpmnDom.property(process, EX_OFFICIO).equals(Optional.of("true"));
+    }
+
+    /** Parses a whole number of days, up to a century; empty if invalid. */
+    static Optional<Integer> parseDays(String value) {
+        return value.matches("\\d{1,5}") && Integer.parseInt(value) <= MAX_RETENTION_DAYS
+                ? Optional.of(Integer.valueOf(value))
+                : Optional.empty();
+    }
+
+    private static Set<String> candidateGroups(Element userTask) {
+        return BpmnDom.extension(userTask, "candidateGroups").stream()
+                .flatMap(groups -> Arrays.stream(groups.split(",")))
+                .map(String::strip)
+                .filter(group -> !group.isEmpty())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,2 @@
+/** The schedules of timer events. */
+package org.chancery.engine.model.timer;

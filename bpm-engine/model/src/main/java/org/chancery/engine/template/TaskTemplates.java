@@ -1,0 +1,43 @@
+package org.chancery.engine.template;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.spi.template.IssueNumberTask;
+import org.chancery.engine.spi.template.TaskTemplate;
+import org.chancery.engine.spi.template.TemplateExtension;
+
+/** The templates of the engine and of the installed modules. Thread-safe. */
+public final class TaskTemplates {
+
+    private static final List<TaskTemplate> ALL = Stream.concat(
+                    Stream.of(
+                            IssueNumberTask.TEMPLATE,
+                            SetStatusTask.TEMPLATE,
+                            StartClockTask.TEMPLATE,
+                            SetDeadlineTask.TEMPLATE,
+                            ReadDateTask.TEMPLATE),
+                    EngineModules.implementing(TemplateExtension.class).stream()
+                            .flatMap(module -> module.taskTemplates().stream()))
+            .toList();
+    private static final Map<String, TaskTemplate> BY_NAME =
+            ALL.stream().collect(Collectors.toMap(TaskTemplate::name, template -> template));
+
+    private TaskTemplates() {}
+
+    public static List<TaskTemplate> all() {
+        return ALL;
+    }
+
+    /** Returns the template that a delegate expression calls, if its steps wait. */
+    public static Optional<TaskTemplate> findWaiting(String delegateExpression) {
+        return find(delegateExpression.replaceAll("[#${}\\s]", "")).filter(TaskTemplate::waits);
+    }
+
+    public static Optional<TaskTemplate> find(String name) {
+        return Optional.ofNullable(BY_NAME.get(name));
+    }
+}

@@ -1,0 +1,58 @@
+package org.chancery.engine.spi.cases;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.api.node.ShardRegistry;
+
+/** A module that observes cases or restricts access to them. Unless noted, methods run in the case's transaction. */
+public interface CaseExtension extends EngineModule {
+
+    /** The root process instance of a case that is ending. */
+    interface EndedProcess {
+
+        /** Returns false if the case was cancelled. */
+        boolean isCompleted();
+
+        Optional<Object> variable(String name);
+    }
+
+    /** Returns the installed modules with this extension. */
+    static List<CaseExtension> installed() {
+        return EngineModules.implementing(CaseExtension.class);
+    }
+
+    /** Returns the module's tables whose rows are archived with their case. */
+    default List<CaseTable> caseTables() {
+        return List.of();
+    }
+
+    /** Called while a case starts. */
+    default void onCaseStarted(String caseNumber, InstantSource clock) {}
+
+    /** Called when a case's status or deadlines may have changed, possibly several times in one transaction. */
+    default void onCaseChanged(String caseNumber, InstantSource clock) {}
+
+    /** Called while a case's root process instance ends, whether it completed or was cancelled. */
+    default void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {}
+
+    /** Called when a task is assigned to a party. The case is locked. */
+    default void onPartyTask(
+            Connection connection, CaseEntity subject, String personId, Instant at, Optional<Instant> due) {}
+
+    /** Called on the user's node after they have applied or joined as a party, also if it was a retry. Must not throw. */
+    default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
+
+    /**
+     * Returns an error code if the user must not open the case or its tasks, although their groups allow it. Not called
+     * for the applicant or for roles that see all cases. Called for every row of a case list, so it must be cheap.
+     */
+    default Optional<String> vetoAccess(Connection connection, CaseEntity subject, Actor user) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,74 @@
+package org.chancery.engine.spi.conformance;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks a module's rules on a witness. It sees every readable record once, in order, on one thread. A finding that names
+ * a case counts against that case's certificate.
+ */
+public interface ModuleChecker {
+
+    /** The type of an additional event, after the transition that ends a case. */
+    String CASE_ENDED = "(case ended)";
+
+    /** Returns the findings of one record. Its events are untrusted input. */
+    List<CheckerFinding> check(List<Event> events);
+
+    /** Called after {@link #check}, for each case in which any rule has found a deviation or an unchecked step. */
+    default void onFinding(String caseName) {}
+
+    /** Writes all state to the store, from which a new checker must resume. */
+    void save();
+
+    /** The checker's own persistent state. After a restart it has the content of the last {@link #save}. */
+    interface Store {
+
+        Optional<byte[]> get(String name);
+
+        void put(String name, byte[] value);
+    }
+
+    /**
+     * A transition of a public record.
+     *
+     * @param number its position in the record
+     * @param recorded the record's time
+     * @param caseName the case's pseudonym; empty if it has none
+     * @param members its JSON members
+     * @param task for the start of a task that calls a handler or template, what the model says about it
+     * @param participant who the record's actor is in the case: {@code applicant} or a party's name; otherwise empty
+     * @param uncheckable whether its case can no longer be replayed, so that the starts of its tasks are unknown
+     */
+    record Event(
+            long leaf,
+            int number,
+            Instant recorded,
+            String type,
+            String caseName,
+            Map<String, Object> members,
+            Optional<Task> task,
+            String participant,
+            boolean uncheckable) {
+
+        /** Returns a member; empty if it is missing or not a string. */
+        public String text(String member) {
+            return members.get(member) instanceof String text ? text : "";
+        }
+    }
+
+    /**
+     * @param process the key of the process that contains it
+     * @param template the name that it calls
+     * @param properties its extension properties
+     * @param facts the public variables that it can read, as case values
+     */
+    record Task(
+            String process,
+            String element,
+            String template,
+            Map<String, String> properties,
+            Map<String, Object> facts) {}
+}

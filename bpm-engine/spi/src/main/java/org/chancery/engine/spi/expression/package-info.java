@@ -1,0 +1,2 @@
+/** FEEL expressions and DMN decisions. */
+package org.chancery.engine.spi.expression;

@@ -1,0 +1,61 @@
+package org.chancery.engine.spi.model;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.bundle.FieldValidator;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.module.EngineModule;
+import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.template.TemplateTask;
+
+/** A module that checks its declarations and tasks in a pack, and stores what a deployed pack declares. */
+public interface DeploymentExtension extends EngineModule {
+
+    /** Returns the pack's errors. Also called for drafts and on standbys, so it must neither write nor lock. */
+    List<Finding> check(Connection connection, Pack pack);
+
+    /**
+     * Returns whether a declaration lets one of a task's {@linkplain TemplateTask#inputs inputs} be personal. The task
+     * may be in a deployed process that calls the pack, or that the pack calls.
+     */
+    default boolean allowsPersonalInput(Connection connection, Pack pack, TemplateTask task, String input) {
+        return false;
+    }
+
+    /** Called in the transaction that deploys a pack without errors, in the main shard only. */
+    default void onDeployed(Connection connection, Pack pack) {}
+
+    /** Loads a bundled service's demo file unless it has done so before. Called on the leader, after each start. */
+    default void loadDemoData(EngineServices services, String file, String content) {}
+
+    /**
+     * @param processes the keys of its executable processes, the main one first
+     * @param tasks its correctly configured template tasks
+     * @param forms by form key
+     * @param fieldChecks the validators that fields may name
+     */
+    record Pack(
+            ModelFiles files,
+            List<String> processes,
+            List<Task> tasks,
+            Map<String, FormSchema> forms,
+            Map<String, FieldValidator> fieldChecks) {}
+
+    /**
+     * @param sharded whether the process or a caller in its pack may run in any shard
+     * @param multiInstance whether it or a subprocess around it has several instances
+     * @param publicFacts those of the process
+     */
+    record Task(
+            String file,
+            String process,
+            String element,
+            TemplateTask template,
+            boolean sharded,
+            boolean multiInstance,
+            Set<String> publicFacts) {}
+}

@@ -1,0 +1,83 @@
+package org.chancery.engine.spi.record;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import java.util.zip.InflaterInputStream;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.ledger.Leaf;
+
+/**
+ * Reads the transitions of a ledger record. The conformance checker and the verifier have their own readers. Not
+ * thread-safe.
+ */
+public class ParsedRecord {
+
+    private static final ObjectMapper VALUES = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
+
+    /** The member that holds the transitions of an oversized record: zlib (RFC 1950) in base64url. */
+    public static final String DEFLATED = "transitionsDeflated";
+
+    /** The maximum size of a record's transitions as JSON. */
+    public static final int MAX_INFLATED_BYTES = 2 * 1024 * 1024;
+
+    private final Leaf leaf;
+    private final JsonNode header;
+
+    /** For reading only the public part. */
+    public ParsedRecord(Leaf leaf) {
+        this.leaf = leaf;
+        this.header = JsonCodec.parseRecord(leaf);
+    }
+
+    /** Returns whether the transitions are compressed, so that {@link #publicTransitions} has only the statuses. */
+    public boolean isOversized() {
+        return header.has(DEFLATED);
+    }
+
+    public Stream<ParsedTransition> publicTransitions() {
+        return toTransitions(header.path("transitions"));
+    }
+
+    /** Returns all transitions in order, including compressed ones. */
+    public List<ParsedTransition> transitions() {
+        if (!isOversized()) {
+            return publicTransitions().toList();
+        }
+        byte[] deflated = Base64.getUrlDecoder().decode(header.path(DEFLATED).asText());
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(deflated))) {
+            return toTransitions(JsonCodec.parse(in.readNBytes(MAX_INFLATED_BYTES)))
+                    .toList();
+        } catch (IOException e) {
+            throw new EngineException.Failed("leaf " + leaf.index() + " cannot be inflated", e);
+        }
+    }
+
+    private Stream<ParsedTransition> toTransitions(JsonNode array) {
+        return array.valueStream().map(members -> new ParsedTransition(leaf.index(), header, members));
+    }
+
+    /** Returns a lookup from a transition's position to its private values by path. */
+    public IntFunction<JsonNode> withheld() {
+        JsonNode all = JsonCodec.parse(withheldJson());
+        return position -> all.path(Integer.toString(position));
+    }
+
+    /** Converts a recorded value to the type of a process variable. Integers become {@link Long}. */
+    public static Object toValue(JsonNode value) {
+        return VALUES.convertValue(value, Object.class);
+    }
+
+    /** Returns the private values as JSON; empty if the private part cannot be read. */
+    protected byte[] withheldJson() {
+        return new byte[0];
+    }
+}

@@ -1,0 +1,2 @@
+/** Writes and reads the transitions of ledger records. */
+package org.chancery.engine.spi.record;

@@ -1,0 +1,56 @@
+package org.chancery.engine.spi.template;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.api.model.TemplateDescriptor;
+import org.chancery.engine.api.model.TemplateDescriptor.Property;
+import org.chancery.engine.spi.expression.StaticType;
+
+/** Issues the next number of a register and records it for the case. A repeated step keeps its number. */
+public record IssueNumberTask(String register, String prefix, String numberIn) implements TemplateTask {
+
+    private static final Property REGISTER = Property.required("register", TemplateProperties.CODE);
+    private static final Property PREFIX = Property.optional("prefix", "[\\p{L}\\p{N}./-]{1,40}");
+    private static final Property NUMBER_IN = Property.required("numberIn", TemplateProperties.VARIABLE);
+
+    public static final TaskTemplate TEMPLATE = new TaskTemplate(
+            "issue",
+            TemplateDescriptor.Shape.SERVICE_TASK,
+            List.of(REGISTER, PREFIX, NUMBER_IN),
+            task -> new IssueNumberTask(task.get(REGISTER), task.find(PREFIX).orElse(""), task.getTarget(NUMBER_IN)));
+
+    /** Prevents models from accessing the registers of the engine and of Java handlers. */
+    private static final String REGISTER_PREFIX = "issued.";
+
+    @Override
+    public void run(Context context) {
+        String name = REGISTER_PREFIX + register;
+        Optional<String> owner =
+                context.variable(numberIn).flatMap(number -> context.registers().find(name, number.toString()));
+        if (owner.filter(context.caseNumber()::equals).isPresent()) {
+            return;
+        }
+        String number = context.registers()
+                .issue(name, prefix, context.caseNumber())
+                .orElseThrow(
+                        () -> new IllegalStateException("the register " + register + " already contains this number"));
+        context.setVariable(numberIn, number);
+    }
+
+    @Override
+    public Map<String, StaticType> outputs() {
+        return Map.of(numberIn, StaticType.STRING);
+    }
+
+    @Override
+    public boolean hasLastingEffect() {
+        return true;
+    }
+
+    @Override
+    public Set<String> results() {
+        return Set.of(numberIn);
+    }
+}

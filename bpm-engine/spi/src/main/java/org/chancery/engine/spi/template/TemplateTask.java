@@ -1,0 +1,58 @@
+package org.chancery.engine.spi.template;
+
+import java.util.Map;
+import java.util.Set;
+import org.chancery.engine.api.bundle.ServiceTaskHandler;
+import org.chancery.engine.spi.expression.StaticType;
+
+/**
+ * A {@link TaskTemplate} with the properties of one task. Implement it as a record: a backtest reuses a task's recorded
+ * results only if both versions of the task are equal.
+ */
+public interface TemplateTask extends ServiceTaskHandler {
+
+    /** Returns the variables that must be set on every path to the task, and must not be personal. */
+    default Set<String> inputs() {
+        return Set.of();
+    }
+
+    /** Returns the variables that are set after the task. */
+    default Map<String, StaticType> outputs() {
+        return Map.of();
+    }
+
+    /** Returns the variables and fields that must be set on every path to the task, but may be empty or personal. */
+    default Set<String> personalInputs() {
+        return Set.of();
+    }
+
+    /** Returns those of the {@link #inputs} that may be empty. */
+    default Set<String> optionalInputs() {
+        return Set.of();
+    }
+
+    /** Returns the variables that the task sets to personal values, which are stored encrypted. */
+    default Set<String> personalOutputs() {
+        return Set.of();
+    }
+
+    /** Returns the parties that the task expects something from. The pack must have a user task for each. */
+    default Set<String> parties() {
+        return Set.of();
+    }
+
+    /** Returns whether the task can end with a BPMN error, in which case it sets nothing. */
+    default boolean throwsErrors() {
+        return false;
+    }
+
+    /** Returns whether the task changes something that outlasts the case. After that, the applicant cannot withdraw. */
+    default boolean hasLastingEffect() {
+        return false;
+    }
+
+    /** Returns the outputs that the case page shows as results. */
+    default Set<String> results() {
+        return Set.of();
+    }
+}

@@ -1,0 +1,2 @@
+/** Task templates: the steps that a module adds to the modelling language. */
+package org.chancery.engine.spi.template;

@@ -1,2 +1,0 @@
-/** The current actor and task assignments. */
-package org.chancery.engine.identity;

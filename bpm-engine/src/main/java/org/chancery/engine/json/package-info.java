@@ -1,2 +1,0 @@
-/** The engine's shared JSON mapper. */
-package org.chancery.engine.json;

@@ -1,0 +1,333 @@
+package org.chancery.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.Access;
+import org.chancery.engine.api.account.UserAccount.ApiToken;
+import org.chancery.engine.api.account.UserAccount.AssuranceLevel;
+import org.chancery.engine.api.account.UserAccount.Credentials;
+import org.chancery.engine.api.account.UserAccount.Invitation;
+import org.chancery.engine.api.account.UserAccount.Profile;
+import org.chancery.engine.api.account.UserAccount.TokenScope;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.spi.sql.Jdbc;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the rules and the storage of accounts on a gated node. Each test uses its own accounts. */
+@EachDatabase
+class AccountServiceTest {
+
+    private static final Access CLERK = new Access("tax", Set.of(Role.CLERK), Set.of("tax"), "");
+    private static final Access AUDITOR = new Access("audit", Set.of(Role.AUDITOR), Set.of(), "");
+    private static final Access WORKER = new Access("tax", Set.of(), Set.of("tax-worker"), "");
+
+    private static LicenceNodeFixture node;
+    private static Engine engine;
+    private static AccountService accounts;
+    private static Actor ann;
+    private static Actor bob;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        node = new LicenceNodeFixture(directory).withFastTimers();
+        engine = node.start();
+        accounts = engine.accounts();
+        ann = bootstrap("ann").actor();
+        bob = bootstrap("bob").actor();
+    }
+
+    @AfterAll
+    static void stop() {
+        engine.close();
+    }
+
+    @Test
+    void operatorCanRecoverAnAdministratorButNotAddAThird() {
+        assertRefused(() -> bootstrap("third"), "user.already-bootstrapped");
+        create("no-admin", CLERK);
+        assertRefused(() -> bootstrap("no-admin"), "user.not-an-administrator");
+        assertThat(bootstrap("ann").actor()).isEqualTo(ann);
+    }
+
+    @Test
+    void invitationWorksOnceAndExpires() {
+        create("invited", CLERK);
+        assertThat(find("invited").acceptsInvitation("link", Instant.now().plus(Duration.ofDays(8))))
+                .isFalse();
+        assertRefused(() -> accounts.acceptInvitation("invited", "guess", "hash"), "user.invalid-invitation");
+        accounts.acceptInvitation(" Invited", "link", "hash");
+        assertThat(find("invited").passwordHash()).isEqualTo("hash");
+        assertRefused(() -> accounts.acceptInvitation("invited", "link", "other"), "user.invalid-invitation");
+    }
+
+    @Test
+    void privilegedAccountNeedsASecondAdministratorForEverythingButDisabling() {
+        String person = create("auditor", AUDITOR);
+        assertRefused(() -> accounts.acceptInvitation("auditor", "link", "hash"), "user.invalid-invitation");
+        assertRefused(() -> approve(ann, "auditor"), "user.second-administrator");
+        assertRefused(() -> accounts.approve(bob, person, "another request"), "user.request-changed");
+        approve(bob, "auditor");
+        accounts.acceptInvitation("auditor", "link", "hash");
+        accounts.disable(ann, person);
+        UserAccount disabled = find("auditor");
+        assertThat(disabled.enabled()).isFalse();
+        for (Runnable change : List.<Runnable>of(
+                () -> accounts.enable(ann, person),
+                () -> accounts.reset(ann, person, "link"),
+                () -> accounts.assign(ann, person, CLERK),
+                () -> accounts.erase(ann, person))) {
+            change.run();
+            accounts.reject(
+                    bob, person, find("auditor").pendingChange().orElseThrow().id());
+            assertThat(find("auditor")).isEqualTo(disabled);
+        }
+    }
+
+    @Test
+    void promotionWaitsForApprovalAndRevokesTheTokensThatAnAdministratorIssued() {
+        String person = create("promoted", WORKER);
+        accounts.addToken(ann, person, token(1));
+        accounts.assign(ann, person, AUDITOR);
+        assertThat(find("promoted").access()).isEqualTo(WORKER);
+        approve(bob, "promoted");
+        assertThat(find("promoted").access()).isEqualTo(AUDITOR);
+        assertThat(find("promoted").credentials().tokens()).isEmpty();
+        assertRefused(() -> accounts.addToken(ann, person, token(1)), "token.not-yours");
+    }
+
+    @Test
+    void disabledAdministratorCanNeitherActNorHaveRequestsApproved() {
+        String person = create("cat", find("ann").access());
+        approve(bob, "cat");
+        Actor cat = find("cat").actor();
+        accounts.create(cat, "cats-friend", "Friend", AUDITOR, "link");
+        accounts.disable(ann, person);
+        assertRefused(() -> accounts.disable(cat, ann.personId()), "user.disabled");
+        assertRefused(() -> approve(bob, "cats-friend"), "user.request-expired");
+        assertRefused(() -> accounts.disable(ann, ann.personId()), "user.not-yourself");
+    }
+
+    @Test
+    void staffListFollowsTheAccount() {
+        String person = create("listed", CLERK);
+        assertThat(listedGroups(person)).containsExactly("tax");
+        accounts.disable(ann, person);
+        assertThat(listedGroups(person)).isEmpty();
+    }
+
+    @Test
+    void recoveryIsForCitizensAndKeepsTheSecondFactor() {
+        accounts.register("wu@example.org", "Wu", "old");
+        Actor wu = find("wu@example.org").actor();
+        accounts.addAuthenticator(wu, "SECRET");
+        assertRefused(() -> accounts.addAuthenticator(wu, "OTHER"), "user.has-authenticator");
+        accounts.addToken(wu, wu.personId(), token(1));
+        accounts.recover("wu@example.org", "new");
+        assertThat(find("wu@example.org").credentials())
+                .isEqualTo(Credentials.ofPassword("new").withTotpSecret("SECRET"));
+        create("staff@example.org", CLERK);
+        assertRefused(() -> accounts.recover("staff@example.org", "new"), "user.not-recoverable");
+    }
+
+    @Test
+    void citizenCanChangeNoOtherAccount() {
+        accounts.register("mallory@example.org", "Mallory", "hash");
+        Actor mallory = find("mallory@example.org").actor();
+        String other = create("victim", Access.CITIZEN);
+        for (Runnable attempt : List.<Runnable>of(
+                () -> accounts.create(mallory, "x", "X", CLERK, "link"),
+                () -> accounts.assign(mallory, mallory.personId(), CLERK),
+                () -> accounts.reset(mallory, other, "link"),
+                () -> accounts.disable(mallory, other),
+                () -> accounts.enable(mallory, other),
+                () -> accounts.erase(mallory, other),
+                () -> accounts.approve(mallory, other, "1"),
+                () -> accounts.reject(mallory, other, "1"),
+                () -> accounts.addToken(mallory, other, token(1)),
+                () -> accounts.revokeToken(mallory, other, "test"),
+                () -> accounts.verifyIdentity(mallory, "mallory@example.org", "12345"))) {
+            assertThatThrownBy(attempt::run).isInstanceOf(EngineException.NotPermitted.class);
+        }
+    }
+
+    @Test
+    void invalidInputIsRefused() {
+        Access linked = new Access("tax", CLERK.roles(), CLERK.groups(), "subject-1");
+        String person = create("linked", linked);
+        assertThat(accounts.findByProviderSubject("subject-1")).contains(find("linked"));
+        assertRefused(() -> create("LINKED", CLERK), "user.username-taken");
+        assertRefused(() -> create("twice", linked), "user.subject-taken");
+        assertRefused(() -> create("a b", CLERK), "user.invalid-username");
+        assertRefused(
+                () -> create("foreign", new Access("tax", CLERK.roles(), Set.of("taxi"), "")), "user.invalid-groups");
+        assertRefused(() -> accounts.addToken(find("linked").actor(), person, token(367)), "token.invalid-days");
+    }
+
+    @Test
+    void providerLinkNeedsApprovalAndEndsWithAReset() {
+        String person = create("relinked", Access.CITIZEN);
+        create("checker", CLERK);
+        accounts.verifyIdentity(find("checker").actor(), "relinked", "12345");
+        accounts.assign(ann, person, new Access("public", Access.CITIZEN.roles(), Set.of(), "subject-2"));
+        assertThat(accounts.findByProviderSubject("subject-2")).isEmpty();
+        approve(bob, "relinked");
+        assertThat(accounts.findByProviderSubject("subject-2")).isPresent();
+        accounts.reset(ann, person, "link");
+        assertThat(accounts.findByProviderSubject("subject-2")).isEmpty();
+        assertThat(find("relinked").profile().assurance()).isEqualTo(AssuranceLevel.LOW);
+    }
+
+    @Test
+    void userCannotFillTheLedgerWithChanges() {
+        accounts.register("busy@example.org", "Busy", "hash");
+        Actor busy = find("busy@example.org").actor();
+        assertRefused(
+                () -> IntStream.range(0, 100).forEach(i -> accounts.removeAuthenticator(busy)), "user.rate-limited");
+    }
+
+    @Test
+    void concurrentRegistrationsOfOneAddressCreateOneAccount() {
+        List<Future<?>> attempts = new ArrayList<>();
+        try (ExecutorService pool = Executors.newFixedThreadPool(6)) {
+            for (int i = 0; i < 6; i++) {
+                attempts.add(pool.submit(() -> accounts.register("race@example.org", "Race", "hash")));
+            }
+        }
+        assertThat(attempts)
+                .filteredOn(attempt -> attempt.state() == Future.State.SUCCESS)
+                .hasSize(1);
+    }
+
+    @Test
+    void identityNumberBelongsToOneAccount() {
+        accounts.register("owner@example.org", "Owner", "hash");
+        accounts.register("impostor@example.org", "Impostor", "hash");
+        create("desk", CLERK);
+        Actor clerk = find("desk").actor();
+        accounts.verifyIdentity(clerk, "owner@example.org", "65010219900307003X");
+        accounts.verifyIdentity(clerk, "owner@example.org", "65010219900307003X");
+
+        for (String number : List.of("65010219900307003X", "65010219900307003x")) {
+            assertRefused(
+                    () -> accounts.verifyIdentity(clerk, "impostor@example.org", number), "user.identifier-taken");
+        }
+        assertThat(find("impostor@example.org").profile().verifiedIdentifier()).isEmpty();
+    }
+
+    @Test
+    void accountIsEncryptedRebuildableAndErasable() throws Exception {
+        accounts.register("amina@example.org", "Amina Tursun", "secret-hash");
+        create("counter", CLERK);
+        accounts.verifyIdentity(find("counter").actor(), "amina@example.org", "650102199001011234");
+        UserAccount amina = find("amina@example.org");
+        assertThat(amina.profile().assurance()).isEqualTo(AssuranceLevel.HIGH);
+        assertThat(storedText()).doesNotContain("amina@", "Tursun", "secret-hash", "650102199001011234");
+
+        engine.close();
+        node.loseDatabase();
+        engine = node.start();
+        accounts = engine.accounts();
+        assertThat(find("amina@example.org")).isEqualTo(amina);
+
+        node.keys.erase(amina.personId());
+        assertThat(find("amina@example.org").profile()).isEqualTo(Profile.unverified(Map.of()));
+        accounts.erase(amina.actor(), amina.personId());
+        LicenceNodeFixture.awaitCondition(
+                "the key's erasure", () -> node.keys.isErased("account-of-" + amina.personId()));
+        accounts.register("amina@example.org", "Amina", "hash");
+        assertThat(find("amina@example.org").personId()).isNotEqualTo(amina.personId());
+        LicenceNodeFixture.assertMatchesLedger(engine);
+    }
+
+    /** Returns the account rows and the public records, and asserts that witnesses accept each record. */
+    private static String storedText() throws SQLException {
+        StringBuilder text = new StringBuilder();
+        ConformanceChecker checker = engine.newConformanceChecker();
+        for (long index = 0; index < node.ledger.head().size(); index++) {
+            byte[] record = node.ledger.leaf(index).publicPart();
+            assertThat(checker.check(index, record)).allMatch(ConformanceFinding.Conformant.class::isInstance);
+            text.append(new String(record, StandardCharsets.UTF_8));
+        }
+        try (Connection connection = DatabaseFixture.connect(node.databaseConfig())) {
+            return text
+                    + Jdbc.query(
+                                    connection,
+                                    "select CIPHERTEXT_ from CH_ACCOUNT",
+                                    row -> new String(row.getBytes(1), StandardCharsets.ISO_8859_1))
+                            .toString();
+        }
+    }
+
+    private static Set<String> listedGroups(String person) {
+        return engine.organisation().chart(ann).members().stream()
+                .filter(member -> member.personId().equals(person))
+                .findFirst()
+                .orElseThrow()
+                .account()
+                .groups();
+    }
+
+    private static UserAccount bootstrap(String username) {
+        accounts.bootstrapAdministrator(
+                username, new Invitation("link", Instant.now().plusSeconds(600)));
+        return find(username);
+    }
+
+    private static String create(String username, Access access) {
+        accounts.create(ann, username, "Name", access, "link");
+        return find(username).personId();
+    }
+
+    private static void approve(Actor administrator, String username) {
+        accounts.approve(
+                administrator,
+                find(username).personId(),
+                find(username).pendingChange().orElseThrow().id());
+    }
+
+    private static UserAccount find(String username) {
+        return accounts.findByUsername(username).orElseThrow();
+    }
+
+    private static ApiToken token(int days) {
+        return new ApiToken(
+                "test", "hash", Set.of(TokenScope.READ), Instant.now().plus(Duration.ofDays(days)));
+    }
+
+    private static void assertRefused(Runnable command, String code) {
+        assertThatThrownBy(command::run)
+                .isInstanceOfSatisfying(
+                        EngineException.class,
+                        error -> assertThat(
+                                        error instanceof EngineException.InvalidInput invalid
+                                                ? invalid.problems().getFirst().code()
+                                                : error.code())
+                                .isEqualTo(code));
+    }
+}

@@ -1,0 +1,176 @@
+package org.chancery.engine;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.api.EngineException;
+import org.chancery.ledger.verify.AnchorVerifier;
+import org.junit.jupiter.api.Test;
+
+/** Package dependency rules for the engine module. */
+@AnalyzeClasses(packages = "org.chancery.engine", importOptions = ImportOption.DoNotIncludeTests.class)
+class EngineArchitectureTest {
+
+    @ArchTest
+    static final ArchRule apiDoesNotDependOnInternals = noClasses()
+            .that(resideInAPackage("org.chancery.engine"))
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.operaton..", "jakarta..", "com.zaxxer..", "org.chancery.engine.*..");
+
+    @ArchTest
+    static final ArchRule onlyLedgerApiIsUsed = noClasses()
+            .should()
+            .dependOnClassesThat(
+                    resideInAnyPackage("org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..")
+                            .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
+                            .and(not(type(AnchorVerifier.class))));
+
+    @ArchTest
+    static final ArchRule otherModulesAreNotImported = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "org.chancery.rules..",
+                    "org.chancery.processes..",
+                    "org.chancery.trust..",
+                    "org.chancery.features..",
+                    "org.chancery.console..",
+                    "org.camunda.feel..",
+                    "org.springframework..",
+                    "com.vaadin..");
+
+    @ArchTest
+    static final ArchRule httpStaysInRestPackage = classes()
+            .that()
+            .resideInAPackage("org.chancery.engine..")
+            .and(DescribedPredicate.not(simpleName("EngineRestEndpoint")))
+            .and()
+            .resideOutsideOfPackage("org.chancery.engine.rest..")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideOutsideOfPackages(
+                    "jakarta.servlet..", "jakarta.ws.rs..", "org.glassfish..", "org.operaton.bpm.engine.rest..");
+
+    @ArchTest
+    static final ArchRule gateDoesNotDependOnHigherLayers = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "org.chancery.engine.gate..", "org.chancery.engine.rowimage..", "org.chancery.engine.recovery..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "org.chancery.engine.cases..",
+                    "org.chancery.engine.task..",
+                    "org.chancery.engine.model..",
+                    "org.chancery.engine.form..",
+                    "org.chancery.engine.rest..");
+
+    @ArchTest
+    static final ArchRule formsDependOnlyOnApiAndValues = noClasses()
+            .that()
+            .resideInAPackage("org.chancery.engine.form..")
+            .should()
+            .dependOnClassesThat(resideInAPackage("org.chancery.engine.*..")
+                    .and(not(resideInAnyPackage(
+                            "org.chancery.engine.form..",
+                            "org.chancery.engine.value",
+                            "org.chancery.engine.expression"))))
+            .orShould()
+            .dependOnClassesThat()
+            .resideInAPackage("org.operaton..");
+
+    /** The conformance checker must not share bugs with the engine that it checks. */
+    @ArchTest
+    static final ArchRule conformanceSharesOnlyTheModelApiAndFeel = classes()
+            .that()
+            .resideInAPackage("org.chancery.engine.conformance..")
+            .should()
+            .onlyDependOnClassesThat(resideInAnyPackage(
+                            "java..",
+                            "org.chancery.engine.conformance..",
+                            "org.chancery.audit",
+                            "org.chancery.engine.value",
+                            "org.chancery.audit.conformance",
+                            "org.chancery.ledger",
+                            "org.operaton.bpm.model..",
+                            "org.chancery.engine.expression",
+                            "javax.xml..",
+                            "com.cronutils..",
+                            "com.fasterxml.jackson..")
+                    .or(type(EngineException.class))
+                    .or(type(AnchorVerifier.class)));
+
+    @ArchTest
+    static final ArchRule packagesHaveNoCycles =
+            slices().matching("org.chancery.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule clocksAreInjected = noClasses()
+            .should()
+            .callMethod(Instant.class, "now")
+            .orShould()
+            .callMethod(LocalDate.class, "now")
+            .orShould()
+            .callMethod(LocalDateTime.class, "now")
+            .orShould()
+            .callMethod(ZonedDateTime.class, "now")
+            .orShould()
+            .callMethod(System.class, "currentTimeMillis")
+            .orShould()
+            .callConstructor(Date.class);
+
+    @ArchTest
+    static final ArchRule noGenericClassSuffixes =
+            noClasses().should().haveNameMatching(".*(Util|Utils|Helper|Manager|Impl|Common)(\\$.*)?");
+
+    /** Reads the sources, because ArchUnit does not see SQL. Covers the feature modules too. */
+    @Test
+    void onlyTheHistoryServicesReadOperatonHistory() throws IOException {
+        // A table name on its own is allowed: it selects row images from the ledger, not rows from the database.
+        Pattern access = Pattern.compile("getHistoryService|ACT_HI_\\w++(?!\")|(?<!\")ACT_HI_");
+        List<Path> roots;
+        try (Stream<Path> features = Files.list(Path.of("../features"))) {
+            roots = Stream.concat(Stream.of(Path.of(".")), features)
+                    .map(module -> module.resolve("src/main/java"))
+                    .filter(Files::isDirectory)
+                    .toList();
+        }
+        List<String> readers = new ArrayList<>();
+        for (Path root : roots) {
+            try (Stream<Path> sources = Files.walk(root)) {
+                for (Path source : sources.filter(Files::isRegularFile).toList()) {
+                    if (access.matcher(Files.readString(source)).find()) {
+                        readers.add(source.getFileName().toString());
+                    }
+                }
+            }
+        }
+        assertThat(readers).containsExactlyInAnyOrder("CaseHistoryService.java", "HistoryQueryExecutor.java");
+    }
+}

@@ -1,0 +1,115 @@
+package org.chancery.engine.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.chancery.engine.rest.RestServerFixture.json;
+
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import org.apache.catalina.LifecycleException;
+import org.chancery.engine.EachDatabase;
+import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests deployment through Operaton's REST API, which accepts only models that pass the guard. */
+@EachDatabase
+class DeploymentRestTest {
+
+    @TempDir
+    private static Path directory;
+
+    private static CaseServicesFixture fixture;
+    private static RestServerFixture server;
+
+    @BeforeAll
+    static void start() throws LifecycleException {
+        fixture = LicenceBundles.open();
+        EngineRestServletSetup parts = new EngineRestServletSetup(
+                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks(), new DisclosureGate())),
+                fixture.cases(),
+                fixture.releases());
+        server = new RestServerFixture(parts.servlet(), parts.filter(), parts.listener(), directory);
+    }
+
+    @AfterAll
+    static void stop() throws LifecycleException {
+        server.close();
+        fixture.close();
+    }
+
+    @Test
+    void hostileModelIsRejectedAndItsElementsAreReported() throws Exception {
+        String model =
+                "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:camunda='http://camunda.org/schema/1.0/bpmn'"
+                        + " targetNamespace='t'><process id='evil' isExecutable='true'><serviceTask id='t' camunda:class='java.lang.Runtime'/></process></definitions>";
+        HttpResponse<String> rejected = deploy("analyst", "evil.bpmn", model);
+        assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(403);
+        assertThat(json(rejected).path("problems").path(0).path("element").asText())
+                .isEqualTo("t");
+        assertThat(json(rejected).path("problems").path(0).path("reason").asText())
+                .isEqualTo("model.class");
+        assertThat(deploy("li", "evil.bpmn", model).statusCode()).isEqualTo(403);
+        HttpResponse<String> good = deploy("analyst", "note_en.properties", "title=x");
+        assertThat(good.statusCode()).as(good.body()).isEqualTo(200);
+        assertThat(json(good).path("id").asText()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "name=\"deployment-activation-time\", 2099-01-01T00:00:00.000+0000, deployment-activation-time",
+        "name=\"deployment-activation-time\"; filename=\"a.form\", 2099-01-01T00:00:00.000+0000, deployment-activation-time",
+        "name=\"deployment-name\"; filename=\"a.form\", x, deployment-name",
+        "name=\"note\", x, note",
+    })
+    void partOfADeploymentThatIsNotOfferedIsRejectedByName(String part, String content, String name) throws Exception {
+        long before =
+                fixture.engine.getRepositoryService().createDeploymentQuery().count();
+        HttpResponse<String> rejected = deploy(
+                "analyst",
+                "other_en.properties",
+                "title=x",
+                "--b\r\nContent-Disposition: form-data; " + part + "\r\n\r\n" + content + "\r\n");
+        assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(403);
+        assertThat(json(rejected).path("reason").asText()).isEqualTo("rest.deployment-part");
+        assertThat(json(rejected).path("message").asText()).contains("'" + name + "'", "Nothing was deployed");
+        assertThat(fixture.engine.getRepositoryService().createDeploymentQuery().count())
+                .isEqualTo(before);
+    }
+
+    @Test
+    void documentedPartsOfADeploymentAreAccepted() throws Exception {
+        HttpResponse<String> deployed = deploy(
+                "analyst",
+                "third_en.properties",
+                "title=y",
+                "--b\r\nContent-Disposition: form-data; name=\"deployment-source\"\r\n\r\ns\r\n"
+                        + "--b\r\nContent-Disposition: form-data; name=\"enable-duplicate-filtering\"\r\n\r\ntrue\r\n"
+                        + "--b\r\nContent-Disposition: form-data; name=\"deploy-changed-only\"\r\n\r\nfalse\r\n");
+        assertThat(deployed.statusCode()).as(deployed.body()).isEqualTo(200);
+        assertThat(json(deployed).path("source").asText()).isEqualTo("s");
+        HttpResponse<String> other = server.call("analyst", "POST", "/deployment/create", "{}");
+        assertThat(other.statusCode()).isEqualTo(415);
+        assertThat(json(other).path("reason").asText()).isEqualTo("rest.not-multipart");
+    }
+
+    private static HttpResponse<String> deploy(String user, String file, String content) throws Exception {
+        return deploy(user, file, content, "");
+    }
+
+    private static HttpResponse<String> deploy(String user, String file, String content, String parts)
+            throws Exception {
+        String body = "--b\r\nContent-Disposition: form-data; name=\"deployment-name\"\r\n\r\nd\r\n" + parts
+                + "--b\r\nContent-Disposition: form-data; name=\"data\"; filename=\"" + file + "\"\r\n"
+                + "Content-Type: application/octet-stream\r\n\r\n" + content + "\r\n--b--\r\n";
+        return server.send(server.request(user, "/deployment/create")
+                .header("Content-Type", "multipart/form-data; boundary=b")
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+}
