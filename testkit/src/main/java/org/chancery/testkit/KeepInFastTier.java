@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Allows a test class or method to use an expensive fixture in the fast tier. Each module limits how many may: see
- * {@link TestTierRules}.
+ * Allows a test class or method to use an expensive fixture in the fast tier. {@code TestTierArchitectureTest} limits
+ * how many may.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,4 +1,4 @@
-package org.chancery.engine;
+package org.chancery.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -8,13 +8,9 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,21 +24,23 @@ import java.util.Date;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
 import org.chancery.ledger.verify.AnchorVerifier;
 import org.junit.jupiter.api.Test;
 
 /** Package dependency rules for the engine module. */
-@AnalyzeClasses(packages = "org.chancery.engine", importOptions = ImportOption.DoNotIncludeTests.class)
-class EngineArchitectureTest {
+class EngineArchitectureTest extends ArchitectureRules {
 
-    @ArchTest
+    EngineArchitectureTest() {
+        super("org.chancery.engine..");
+    }
+
     static final ArchRule apiDoesNotDependOnInternals = noClasses()
             .that(resideInAPackage("org.chancery.engine"))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.operaton..", "jakarta..", "com.zaxxer..", "org.chancery.engine.*..");
 
-    @ArchTest
     static final ArchRule onlyLedgerApiIsUsed = noClasses()
             .should()
             .dependOnClassesThat(
@@ -50,7 +48,6 @@ class EngineArchitectureTest {
                             .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
                             .and(not(type(AnchorVerifier.class))));
 
-    @ArchTest
     static final ArchRule otherModulesAreNotImported = noClasses()
             .should()
             .dependOnClassesThat()
@@ -64,7 +61,6 @@ class EngineArchitectureTest {
                     "org.springframework..",
                     "com.vaadin..");
 
-    @ArchTest
     static final ArchRule httpStaysInRestPackage = classes()
             .that()
             .resideInAPackage("org.chancery.engine..")
@@ -76,7 +72,6 @@ class EngineArchitectureTest {
             .resideOutsideOfPackages(
                     "jakarta.servlet..", "jakarta.ws.rs..", "org.glassfish..", "org.operaton.bpm.engine.rest..");
 
-    @ArchTest
     static final ArchRule gateDoesNotDependOnHigherLayers = noClasses()
             .that()
             .resideInAnyPackage(
@@ -90,7 +85,6 @@ class EngineArchitectureTest {
                     "org.chancery.engine.form..",
                     "org.chancery.engine.rest..");
 
-    @ArchTest
     static final ArchRule formsDependOnlyOnApiAndValues = noClasses()
             .that()
             .resideInAPackage("org.chancery.engine.form..")
@@ -105,7 +99,6 @@ class EngineArchitectureTest {
             .resideInAPackage("org.operaton..");
 
     /** The conformance checker must not share bugs with the engine that it checks. */
-    @ArchTest
     static final ArchRule conformanceSharesOnlyTheModelApiAndFeel = classes()
             .that()
             .resideInAPackage("org.chancery.engine.conformance..")
@@ -125,11 +118,6 @@ class EngineArchitectureTest {
                     .or(type(EngineException.class))
                     .or(type(AnchorVerifier.class)));
 
-    @ArchTest
-    static final ArchRule packagesHaveNoCycles =
-            slices().matching("org.chancery.(**)").should().beFreeOfCycles();
-
-    @ArchTest
     static final ArchRule clocksAreInjected = noClasses()
             .should()
             .callMethod(Instant.class, "now")
@@ -144,22 +132,18 @@ class EngineArchitectureTest {
             .orShould()
             .callConstructor(Date.class);
 
-    @ArchTest
     static final ArchRule noGenericClassSuffixes =
             noClasses().should().haveNameMatching(".*(Util|Utils|Helper|Manager|Impl|Common)(\\$.*)?");
 
-    /** Reads the sources, because ArchUnit does not see SQL. Covers the feature modules too. */
+    /** Reads the sources, because ArchUnit does not see SQL. Covers the other modules too. */
     @Test
     void onlyTheHistoryServicesReadOperatonHistory() throws IOException {
         // A table name on its own is allowed: it selects row images from the ledger, not rows from the database.
         Pattern access = Pattern.compile("getHistoryService|ACT_HI_\\w++(?!\")|(?<!\")ACT_HI_");
-        List<Path> roots;
-        try (Stream<Path> features = Files.list(Path.of("../features"))) {
-            roots = Stream.concat(Stream.of(Path.of(".")), features)
-                    .map(module -> module.resolve("src/main/java"))
-                    .filter(Files::isDirectory)
-                    .toList();
-        }
+        List<Path> roots = RepositoryClasses.MODULES.stream()
+                .map(module -> module.resolve("src/main/java"))
+                .filter(sources -> Files.isDirectory(sources) && !sources.endsWith("testkit/src/main/java"))
+                .toList();
         List<String> readers = new ArrayList<>();
         for (Path root : roots) {
             try (Stream<Path> sources = Files.walk(root)) {

@@ -1,18 +1,13 @@
-package org.chancery.distribution;
+package org.chancery.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Fails when another class starts to decrypt personal data, until someone has decided whether that is a disclosure. */
-@AnalyzeClasses(
-        packages = {"org.chancery.engine", "org.chancery.features"},
-        importOptions = ImportOption.DoNotIncludeTests.class)
 class DisclosureArchitectureTest {
 
     private static final String DECRYPTION =
@@ -40,8 +35,9 @@ class DisclosureArchitectureTest {
     private static final String UNTRACKED = """
             AccountRepository CommentStore DefaultEntryErasureService IncidentNoteStore LoginCipher PrivateValueReader""";
 
-    @ArchTest
-    static void onlyKnownClassesDecryptPersonalData(JavaClasses classes) {
+    @Test
+    void onlyKnownClassesDecryptPersonalData() {
+        JavaClasses classes = RepositoryClasses.mainCode("org.chancery.engine..", "org.chancery.features..");
         List<String> decrypting = classes.stream()
                 .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
                 .filter(DisclosureArchitectureTest::decrypts)

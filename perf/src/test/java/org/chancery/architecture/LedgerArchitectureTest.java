@@ -1,21 +1,17 @@
-package org.chancery.ledger;
+package org.chancery.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** Package dependency rules for the ledger module. */
-@AnalyzeClasses(
-        packages = {"org.chancery.ledger", "org.chancery.audit"},
-        importOptions = ImportOption.DoNotIncludeTests.class)
-class LedgerArchitectureTest {
+class LedgerArchitectureTest extends ArchitectureRules {
 
-    @ArchTest
+    LedgerArchitectureTest() {
+        super("org.chancery.ledger..", "org.chancery.audit..");
+    }
+
     static final ArchRule ratisStaysInRaft = noClasses()
             .that()
             .resideOutsideOfPackage("org.chancery.ledger.raft..")
@@ -23,7 +19,6 @@ class LedgerArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache..", "io.grpc..", "io.netty..");
 
-    @ArchTest
     static final ArchRule verifierDependsOnlyOnJdk = classes()
             .that()
             .resideInAPackage("org.chancery.ledger.verify..")
@@ -31,7 +26,6 @@ class LedgerArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "javax.crypto..", "org.chancery.ledger.verify..", "org.chancery.ledger");
 
-    @ArchTest
     static final ArchRule standaloneVerifierDependsOnlyOnJdk = classes()
             .that()
             .resideInAPackage("org.chancery.audit..")
@@ -48,7 +42,6 @@ class LedgerArchitectureTest {
                     "org.chancery.ledger.verify..",
                     "org.chancery.ledger");
 
-    @ArchTest
     static final ArchRule ledgerDoesNotInterpretCases = noClasses()
             .that()
             .resideInAPackage("org.chancery.ledger..")
@@ -56,14 +49,12 @@ class LedgerArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("org.chancery.audit..");
 
-    @ArchTest
     static final ArchRule ledgerDeclaresNoProcessTypes = noClasses()
             .that()
             .resideInAPackage("org.chancery.ledger..")
             .should()
             .haveNameMatching(".*(Bpm|Case|Certification|Conformance|Finding|Model).*");
 
-    @ArchTest
     static final ArchRule logDependsOnlyOnJdkAndCrypto = classes()
             .that()
             .resideInAPackage("org.chancery.ledger.log..")
@@ -78,7 +69,6 @@ class LedgerArchitectureTest {
                     "org.chancery.ledger.verify..",
                     "org.chancery.ledger");
 
-    @ArchTest
     static final ArchRule apiDependsOnNoFramework = classes()
             .that()
             .resideInAPackage("org.chancery.ledger")
@@ -86,7 +76,6 @@ class LedgerArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "javax.crypto..", "org.slf4j..", "org.chancery.ledger..");
 
-    @ArchTest
     static final ArchRule ledgerDependsOnNoOtherModule = noClasses()
             .should()
             .dependOnClassesThat()
@@ -97,9 +86,4 @@ class LedgerArchitectureTest {
                     "org.chancery.processes..",
                     "org.chancery.features..",
                     "org.chancery.console..");
-
-    /** Every package is its own slice, including the root package and nested packages. */
-    @ArchTest
-    static final ArchRule noPackageCycles =
-            slices().matching("org.chancery.(**)").should().beFreeOfCycles();
 }

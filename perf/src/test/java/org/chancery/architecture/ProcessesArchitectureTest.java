@@ -1,17 +1,16 @@
-package org.chancery.processes;
+package org.chancery.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-@AnalyzeClasses(packages = "org.chancery.processes", importOptions = DoNotIncludeTests.class)
-class ArchitectureTest {
+class ProcessesArchitectureTest extends ArchitectureRules {
+
+    ProcessesArchitectureTest() {
+        super("org.chancery.processes..");
+    }
 
     /** Allows only the root packages of other modules, and no framework except the JSON parser. */
-    @ArchTest
     static final ArchRule servicesUseOnlyPublicApis = noClasses()
             .should()
             .dependOnClassesThat()
@@ -22,7 +21,6 @@ class ArchitectureTest {
                     "com.fasterxml.jackson..",
                     "java..");
 
-    @ArchTest
     static final ArchRule clocksAreInjected = noClasses()
             .should()
             .callMethod(java.time.LocalDate.class, "now")

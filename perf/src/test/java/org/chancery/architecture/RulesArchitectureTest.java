@@ -1,16 +1,15 @@
-package org.chancery.rules;
+package org.chancery.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-@AnalyzeClasses(packages = "org.chancery", importOptions = DoNotIncludeTests.class)
-class RulesArchitectureTest {
+class RulesArchitectureTest extends ArchitectureRules {
 
-    @ArchTest
+    RulesArchitectureTest() {
+        super("org.chancery.rules..");
+    }
+
     static final ArchRule rulesDependOnlyOnJdk = noClasses()
             .that()
             .resideInAPackage("org.chancery.rules..")
@@ -18,7 +17,6 @@ class RulesArchitectureTest {
             .dependOnClassesThat()
             .resideOutsideOfPackages("org.chancery.rules..", "java..");
 
-    @ArchTest
     static final ArchRule clocksAreInjected = noClasses()
             .should()
             .callMethod(java.time.LocalDate.class, "now")

@@ -1,4 +1,4 @@
-package org.chancery.testkit;
+package org.chancery.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -6,10 +6,8 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.domain.properties.HasAnnotations;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
-import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
@@ -21,26 +19,30 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.testkit.KeepInFastTier;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tags;
 import org.junit.platform.commons.annotation.Testable;
-import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Architecture rules for the tests of one module.
+ * Architecture rules for tests.
  *
  * <ol>
  *   <li>A test in the fast tier uses no expensive fixture, unless it has {@link KeepInFastTier}. Expensive are child
- *       processes, most {@link Tool}s, and the constructors and static methods of the classes that the module names.
- *       Calls are followed from the test and its setup methods through the module's other test classes.
+ *       processes, most {@link Tool}s, and the constructors and static methods of the classes that the caller names.
+ *       Calls are followed from the test and its setup methods through the other test code.
  *   <li>A test is in at most one {@link Suite}.
  *   <li>A test is skipped only through {@link Requires}.
  * </ol>
  */
-public final class TestTierRules {
+final class TestTierRules {
 
     private static final Set<Tool> CHEAP_TOOLS =
             EnumSet.of(Tool.PROCFS, Tool.CHINESE_FONT, Tool.OPENSSL, Tool.SYSTEMD_ANALYZE);
@@ -55,49 +57,35 @@ public final class TestTierRules {
             "com.tngtech.archunit.junit.ArchIgnore");
 
     private final JavaClasses classes;
-    private final Set<String> expensive = new HashSet<>(Set.of(ProcessBuilder.class.getName()));
+    private final Set<String> expensive = new HashSet<>(Set.of("ProcessBuilder"));
     private final Set<String> ignored = new HashSet<>();
 
+    /** @param classes the test code, through which calls are followed */
     TestTierRules(JavaClasses classes) {
         this.classes = classes;
     }
 
-    /** The rules for all classes that were compiled together with one of these. */
-    public static TestTierRules forModuleOf(Class<?>... members) {
-        List<URL> locations = Stream.of(members)
-                .map(member -> member.getProtectionDomain().getCodeSource().getLocation())
-                .toList();
-        return new TestTierRules(new ClassFileImporter().importUrls(locations));
-    }
-
-    /** Adds classes whose constructors and static methods count as expensive fixtures. */
-    public TestTierRules expensive(Class<?>... fixtures) {
-        Stream.of(fixtures).map(Class::getName).forEach(expensive::add);
+    /** Adds the simple names of classes whose constructors and static methods count as expensive fixtures. */
+    TestTierRules expensive(String... fixtures) {
+        expensive.addAll(List.of(fixtures));
         return this;
     }
 
     /** Does not follow calls into a class, because its expensive branch is never taken in the fast tier. */
-    public TestTierRules ignoring(Class<?> fixture) {
-        ignored.add(fixture.getName());
+    TestTierRules ignoring(String fixture) {
+        ignored.add(fixture);
         return this;
     }
 
     /**
-     * Fails with one line for each violation, saying how to fix it.
+     * Returns one line for each violation, saying how to fix it.
      *
      * @param maxExceptions how many classes and methods may have {@link KeepInFastTier}
      */
-    public void check(int maxExceptions) {
-        List<String> violations = violations(maxExceptions);
-        if (!violations.isEmpty()) {
-            throw new AssertionError(String.join(System.lineSeparator(), violations));
-        }
-    }
-
-    List<String> violations(int maxExceptions) {
+    List<String> violations(JavaClasses tests, int maxExceptions) {
         SortedSet<String> violations = new TreeSet<>();
         SortedSet<String> exceptions = new TreeSet<>();
-        for (JavaClass type : classes) {
+        for (JavaClass type : tests) {
             checkSkips(type, violations);
             if (!type.getModifiers().contains(JavaModifier.ABSTRACT)) {
                 type.getAllMethods().stream()
@@ -106,7 +94,7 @@ public final class TestTierRules {
             }
         }
         if (exceptions.size() > maxExceptions) {
-            violations.add("At most " + maxExceptions + " tests of this module may have @KeepInFastTier, but found "
+            violations.add("At most " + maxExceptions + " tests here may have @KeepInFastTier, but found "
                     + exceptions + ". Move one to a suite.");
         }
         return List.copyOf(violations);
@@ -129,7 +117,7 @@ public final class TestTierRules {
             return;
         }
         test.scopes()
-                .filter(scope -> scope.isAnnotationPresent(KeepInFastTier.class))
+                .filter(scope -> scope.isAnnotatedWith(KeepInFastTier.class))
                 .findFirst()
                 .ifPresentOrElse(
                         scope -> exceptions.add(scope.toString()),
@@ -141,7 +129,7 @@ public final class TestTierRules {
 
     private static Optional<String> expensiveTool(TestCase test) {
         return test.scopes()
-                .flatMap(scope -> AnnotationSupport.findAnnotation(scope, Requires.class).stream())
+                .flatMap(scope -> scope.tryGetAnnotationOfType(Requires.class).stream())
                 .flatMap(requires -> Stream.of(requires.value()))
                 .filter(tool -> !CHEAP_TOOLS.contains(tool))
                 .map(Tool::name)
@@ -158,13 +146,13 @@ public final class TestTierRules {
                             caller.getCallsFromSelf().stream(), caller.getCodeUnitReferencesFromSelf().stream())
                     .toList();
             for (JavaCodeUnitAccess<?> call : calls) {
-                String owner = call.getTargetOwner().getName();
+                String owner = call.getTargetOwner().getSimpleName();
                 Optional<? extends JavaCodeUnit> callee = call.getTarget().resolveMember();
                 if (expensive.contains(owner)
                         && callee.map(TestTierRules::createsFixture).orElse(true)) {
-                    return Optional.of(call.getTargetOwner().getSimpleName() + " " + call.getSourceCodeLocation());
+                    return Optional.of(owner + " " + call.getSourceCodeLocation());
                 }
-                if (classes.contain(owner) && !ignored.contains(owner)) {
+                if (classes.contain(call.getTargetOwner().getName()) && !ignored.contains(owner)) {
                     Stream.concat(callee.stream(), call.getTargetOwner().getStaticInitializer().stream())
                             .filter(visited::add)
                             .forEach(queue::add);
@@ -189,13 +177,21 @@ public final class TestTierRules {
                     inner -> inner.isInnerClass() ? inner.getEnclosingClass().orElse(null) : null);
         }
 
+        private Stream<JavaClass> hierarchy() {
+            return nesting()
+                    .flatMap(outer ->
+                            Stream.concat(outer.getClassHierarchy().stream(), outer.getAllRawInterfaces().stream()));
+        }
+
         /** The elements whose annotations apply to the test, innermost first. */
-        Stream<AnnotatedElement> scopes() {
-            return Stream.concat(Stream.of(method.reflect()), nesting().map(JavaClass::reflect));
+        Stream<HasAnnotations<?>> scopes() {
+            return Stream.concat(Stream.of(method), hierarchy());
         }
 
         SortedSet<String> suites() {
-            return scopes().flatMap(scope -> AnnotationSupport.findRepeatableAnnotations(scope, Tag.class).stream())
+            return scopes().flatMap(scope -> Stream.concat(
+                            scope.tryGetAnnotationOfType(Tag.class).stream(),
+                            scope.tryGetAnnotationOfType(Tags.class).stream().flatMap(tags -> Stream.of(tags.value()))))
                     .map(Tag::value)
                     .filter(Suite.TAGS::contains)
                     .collect(Collectors.toCollection(TreeSet::new));
@@ -205,9 +201,7 @@ public final class TestTierRules {
         Stream<JavaCodeUnit> entryPoints() {
             return Stream.concat(
                     Stream.of(method),
-                    nesting()
-                            .flatMap(outer -> Stream.concat(
-                                    outer.getClassHierarchy().stream(), outer.getAllRawInterfaces().stream()))
+                    hierarchy()
                             .flatMap(declaring -> declaring.getCodeUnits().stream())
                             .filter(unit ->
                                     !unit.isMethod() || LIFECYCLE.stream().anyMatch(unit::isAnnotatedWith)));

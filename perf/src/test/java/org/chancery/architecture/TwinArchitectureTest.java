@@ -1,20 +1,19 @@
-package org.chancery.features.city.twin;
+package org.chancery.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 
 /** Dependency rules for the twin. */
-@AnalyzeClasses(packages = "org.chancery.features.city.twin", importOptions = ImportOption.DoNotIncludeTests.class)
-class TwinArchitectureTest {
+class TwinArchitectureTest extends ArchitectureRules {
 
-    @ArchTest
+    TwinArchitectureTest() {
+        super("org.chancery.features.city.twin..");
+    }
+
     static final ArchRule USES_ONLY_PUBLIC_APIS_AND_NO_FRAMEWORK = noClasses()
             .should()
             .dependOnClassesThat(resideInAnyPackage(
@@ -33,19 +32,14 @@ class TwinArchitectureTest {
                             "com.vaadin..")
                     .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
 
-    @ArchTest
     static final ArchRule JENA_ONLY_IN_RDF = onlyIn("org.apache.jena..", "..twin.rdf");
 
-    @ArchTest
     static final ArchRule SQL_ONLY_IN_HISTORY = onlyIn("java.sql..", "..twin.history");
 
-    @ArchTest
     static final ArchRule MQTT_ONLY_IN_INGEST_AND_NGSI = onlyIn("com.hivemq..", "..twin.ingest..", "..twin.ngsi..");
 
-    @ArchTest
     static final ArchRule NETTY_ONLY_IN_INGEST = onlyIn("io.netty..", "..twin.ingest");
 
-    @ArchTest
     static final ArchRule CLOCKS_ARE_INJECTED = noClasses()
             .should()
             .callMethod(Instant.class, "now")

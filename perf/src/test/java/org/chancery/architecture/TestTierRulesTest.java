@@ -1,10 +1,15 @@
-package org.chancery.testkit;
+package org.chancery.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.function.Supplier;
+import org.chancery.testkit.KeepInFastTier;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Disabled;
@@ -44,9 +49,8 @@ class TestTierRulesTest {
     }
 
     private static List<String> violations(Class<?> test, int maxExceptions) {
-        return new TestTierRules(new ClassFileImporter().importClasses(test, Helper.class, Setup.class))
-                .expensive(Server.class)
-                .violations(maxExceptions);
+        JavaClasses classes = new ClassFileImporter().importClasses(test, Helper.class, Setup.class);
+        return new TestTierRules(classes).expensive("Server").violations(classes, maxExceptions);
     }
 
     private static final class Server {}
