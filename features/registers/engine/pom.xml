@@ -18,6 +18,11 @@
       <artifactId>engine-spi</artifactId>
     </dependency>
     <dependency>
+      <!-- Only its key-value store, for the state map -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
       <version>1.14.1</version>

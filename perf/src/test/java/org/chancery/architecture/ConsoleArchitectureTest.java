@@ -35,12 +35,12 @@ class ConsoleArchitectureTest extends ArchitectureRules {
             .resideInAPackage("org.chancery.console..")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                            "org.chancery.engine.*..",
+                            "org.chancery.engine..",
                             "org.chancery.ledger.*..",
                             "..audit.attestation..",
                             "..audit.witness..",
                             "org.chancery.processes..")
-                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")).and(resideOutsideOfPackage("org.chancery.engine.api..")));
 
     static final ArchRule VIEWS_DO_NOT_USE_OPERATON_RATIS_OR_JDBC = noClasses()
             .that()

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class DisclosureArchitectureTest {
 
     private static final String DECRYPTION =
-            "(JointKey|PersonalFieldCipher|Store|DocumentContext|StoredParty|EntryKeys|VaultCipher|EncryptedColumn)\\.decrypt.*"
-                    + "|PersonalValueSession\\.open|EntryVersion\\.read"
+            "(JointKey|PersonalFieldCipher|PersonalValueStore|Encrypted|EngineTransaction|EngineRuntime|DocumentContext|StoredParty|EntryKeys|VaultCipher|EncryptedColumn)\\.decrypt.*"
+                    + "|PersonalFieldStore\\.findReadable|EntryVersion\\.read"
                     + "|PersonalFieldRepository\\.(findByCase|findAllRows|findListEntries|decryptAll)";
 
     /** These ask the disclosure gate before anyone sees the data, or serve a class that does. */
@@ -28,8 +28,8 @@ class DisclosureArchitectureTest {
             CaseOpener ContactRepository DataSubjectResolver DefaultApplicationDraftService EntryFactory EntryRequests
             ExpressionScope
             InboxPreferenceStore MoneyStepExecutor PersonalDataBlindIndex PersonalFieldCipher PersonalFieldRepository
-            PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RowPlanner ScenarioCase ServiceTaskContext SubjectResolver
-            TaskDraftStore""";
+            PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RowPlanner ScenarioCase ExecutionTaskContext SubjectResolver
+            TaskDraftStore EngineTransaction OperatonRuntime PersonalValue""";
 
     /** These show the office's own notes or sign-in data, or serve an offline audit. The tracker does not list such reads. */
     private static final String UNTRACKED = """

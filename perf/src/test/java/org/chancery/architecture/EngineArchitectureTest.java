@@ -1,7 +1,6 @@
 package org.chancery.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -25,21 +24,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.model.graph.SchemaLocationGuard;
 import org.chancery.ledger.verify.AnchorVerifier;
 import org.junit.jupiter.api.Test;
 
-/** Package dependency rules for the engine module. */
+/** The engine's rules that the borders between its Maven modules do not enforce. */
 class EngineArchitectureTest extends ArchitectureRules {
 
     EngineArchitectureTest() {
         super("org.chancery.engine..");
     }
-
-    static final ArchRule apiDoesNotDependOnInternals = noClasses()
-            .that(resideInAPackage("org.chancery.engine"))
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.operaton..", "jakarta..", "com.zaxxer..", "org.chancery.engine.*..");
 
     static final ArchRule onlyLedgerApiIsUsed = noClasses()
             .should()
@@ -47,19 +41,6 @@ class EngineArchitectureTest extends ArchitectureRules {
                     resideInAnyPackage("org.chancery.ledger.*..", "..audit.attestation..", "..audit.witness..")
                             .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
                             .and(not(type(AnchorVerifier.class))));
-
-    static final ArchRule otherModulesAreNotImported = noClasses()
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "org.chancery.rules..",
-                    "org.chancery.processes..",
-                    "org.chancery.trust..",
-                    "org.chancery.features..",
-                    "org.chancery.console..",
-                    "org.camunda.feel..",
-                    "org.springframework..",
-                    "com.vaadin..");
 
     static final ArchRule httpStaysInRestPackage = classes()
             .that()
@@ -72,31 +53,15 @@ class EngineArchitectureTest extends ArchitectureRules {
             .resideOutsideOfPackages(
                     "jakarta.servlet..", "jakarta.ws.rs..", "org.glassfish..", "org.operaton.bpm.engine.rest..");
 
-    static final ArchRule gateDoesNotDependOnHigherLayers = noClasses()
+    static final ArchRule gateKnowsOnlyRows = noClasses()
             .that()
-            .resideInAnyPackage(
-                    "org.chancery.engine.gate..", "org.chancery.engine.rowimage..", "org.chancery.engine.recovery..")
+            .resideInAnyPackage("org.chancery.engine.gate..", "org.chancery.engine.projection..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "org.chancery.engine.cases..",
-                    "org.chancery.engine.task..",
-                    "org.chancery.engine.model..",
-                    "org.chancery.engine.form..",
-                    "org.chancery.engine.rest..");
+            .resideInAnyPackage("org.operaton..", "org.chancery.engine.model..", "org.chancery.engine.spi.form..");
 
-    static final ArchRule formsDependOnlyOnApiAndValues = noClasses()
-            .that()
-            .resideInAPackage("org.chancery.engine.form..")
-            .should()
-            .dependOnClassesThat(resideInAPackage("org.chancery.engine.*..")
-                    .and(not(resideInAnyPackage(
-                            "org.chancery.engine.form..",
-                            "org.chancery.engine.value",
-                            "org.chancery.engine.expression"))))
-            .orShould()
-            .dependOnClassesThat()
-            .resideInAPackage("org.operaton..");
+    static final ArchRule scalaFeelIsNotUsed =
+            noClasses().should().dependOnClassesThat().resideInAPackage("org.camunda.feel..");
 
     /** The conformance checker must not share bugs with the engine that it checks. */
     static final ArchRule conformanceSharesOnlyTheModelApiAndFeel = classes()
@@ -107,7 +72,9 @@ class EngineArchitectureTest extends ArchitectureRules {
                             "java..",
                             "org.chancery.engine.conformance..",
                             "org.chancery.audit",
-                            "org.chancery.engine.value",
+                            "org.chancery.engine.api.value",
+"org.chancery.engine.spi.conformance",
+"org.chancery.engine.spi.expression",
                             "org.chancery.audit.conformance",
                             "org.chancery.ledger",
                             "org.operaton.bpm.model..",
@@ -115,7 +82,7 @@ class EngineArchitectureTest extends ArchitectureRules {
                             "javax.xml..",
                             "com.cronutils..",
                             "com.fasterxml.jackson..")
-                    .or(type(EngineException.class))
+                    .or(type(EngineException.class)).or(type(SchemaLocationGuard.class))
                     .or(type(AnchorVerifier.class)));
 
     static final ArchRule clocksAreInjected = noClasses()

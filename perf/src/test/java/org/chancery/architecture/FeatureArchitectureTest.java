@@ -14,13 +14,19 @@ class FeatureArchitectureTest extends ArchitectureRules {
         super("org.chancery.features..");
     }
 
+    static final ArchRule ENGINE_IS_USED_THROUGH_API_AND_SPI = noClasses()
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("org.chancery.engine..", "org.operaton..")
+                    .and(resideOutsideOfPackage("org.chancery.engine.api.."))
+                    .and(resideOutsideOfPackage("org.chancery.engine.spi..")));
+
     static final ArchRule VIEWS_AND_APIS_USE_NO_INTERNALS = noClasses()
             .that()
             .resideInAnyPackage("..console..", "..eventlog..", "..api..")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                             "org.chancery",
-                            "org.chancery.engine.*..",
+                            "org.chancery.engine..",
                             "org.chancery.ledger.*..",
                             "org.chancery.processes..",
                             "org.chancery.features.*.engine..",
@@ -28,7 +34,7 @@ class FeatureArchitectureTest extends ArchitectureRules {
                             "org.operaton..",
                             "org.apache.ratis..",
                             "java.sql..")
-                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")))
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")).and(resideOutsideOfPackage("org.chancery.engine.api..")))
             .allowEmptyShould(true);
 
     static final ArchRule SERVICES_USE_NO_HIGHER_LAYER_AND_NO_SYSTEM_CLOCK = noClasses()

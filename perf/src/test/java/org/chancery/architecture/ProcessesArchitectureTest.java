@@ -10,13 +10,13 @@ class ProcessesArchitectureTest extends ArchitectureRules {
         super("org.chancery.processes..");
     }
 
-    /** Allows only the root packages of other modules, and no framework except the JSON parser. */
+    /** Allows only the engine's API and the rules, and no framework except the JSON parser. */
     static final ArchRule servicesUseOnlyPublicApis = noClasses()
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
                     "org.chancery.processes..",
-                    "org.chancery.engine",
+                    "org.chancery.engine.api..",
                     "org.chancery.rules",
                     "com.fasterxml.jackson..",
                     "java..");

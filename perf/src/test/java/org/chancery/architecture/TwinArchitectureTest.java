@@ -19,7 +19,7 @@ class TwinArchitectureTest extends ArchitectureRules {
             .dependOnClassesThat(resideInAnyPackage(
                             "org.chancery",
                             "org.chancery.console..",
-                            "org.chancery.engine.*..",
+                            "org.chancery.engine..",
                             "org.chancery.ledger.*..",
                             "..audit.attestation..",
                             "..audit.witness..",
@@ -30,7 +30,7 @@ class TwinArchitectureTest extends ArchitectureRules {
                             "org.operaton..",
                             "org.springframework..",
                             "com.vaadin..")
-                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")));
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")).and(resideOutsideOfPackage("org.chancery.engine.api..")));
 
     static final ArchRule JENA_ONLY_IN_RDF = onlyIn("org.apache.jena..", "..twin.rdf");
 

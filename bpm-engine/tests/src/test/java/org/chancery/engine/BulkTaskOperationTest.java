@@ -8,6 +8,7 @@ import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
 import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -40,7 +41,6 @@ import org.chancery.engine.api.task.InboxService.NextResult;
 import org.chancery.engine.api.task.InboxService.Scope;
 import org.chancery.engine.api.task.InboxService.Sort;
 import org.chancery.engine.api.task.InboxService.Urgency;
-import org.chancery.engine.api.task.NextTaskClaimer;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.node.EngineNode;
@@ -171,6 +171,9 @@ class BulkTaskOperationTest {
                 InboxService.class.getClassLoader(),
                 new Class<?>[] {InboxService.class},
                 (proxy, method, arguments) -> {
+                    if (method.getName().equals("claimNext")) {
+                        return InvocationHandler.invokeDefault(proxy, method, arguments);
+                    }
                     if (arguments[1] instanceof Move move) {
                         engine.tasks().claim(AMR_WANG, tasks.getFirst());
                         inboxes.move(AMR_LI, move);
@@ -179,7 +182,7 @@ class BulkTaskOperationTest {
                     return method.invoke(inboxes, arguments);
                 });
 
-        NextResult next = NextTaskClaimer.claimNext(overtaken, AMR_LI, ALL.withJurisdiction("26"), "")
+        NextResult next = overtaken.claimNext(AMR_LI, ALL.withJurisdiction("26"), "")
                 .orElseThrow();
         assertThat(next.skipped()).isEqualTo(1);
         assertThat(assignees("26")).containsExactly("p-wang", "p-li");

@@ -41,7 +41,7 @@ class EngineMessagesTest {
     @Test
     void noCodeHasTwoTexts() throws IOException {
         for (String language : Set.of("en", "zh_CN")) {
-            Path file = Path.of("src/main/resources/org/chancery/engine/messages_" + language + ".properties");
+            Path file = Path.of("../api/src/main/resources/org/chancery/engine/messages_" + language + ".properties");
             assertThat(Files.readAllLines(file))
                     .filteredOn(line -> line.matches("[\\w.-]+=.*"))
                     .map(line -> line.substring(0, line.indexOf('=')))
@@ -56,9 +56,9 @@ class EngineMessagesTest {
                 "model.missing-form",
                 "model.missing-decision",
                 "model.missing-process"));
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> sources = Files.walk(Path.of(".."))) {
             for (Path source :
-                    sources.filter(file -> file.toString().endsWith(".java")).toList()) {
+                    sources.filter(file -> file.toString().matches("(?!.*testkit).*src.main.java.*\\.java")).toList()) {
                 String text = Files.readString(source).replaceAll("@Command\\(.*", ""); // names, not error codes
                 Matcher code = CODE.matcher(text);
                 while (code.find()) {

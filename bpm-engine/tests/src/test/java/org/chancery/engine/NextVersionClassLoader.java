@@ -3,15 +3,18 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
-import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -43,12 +46,20 @@ final class NextVersionClassLoader extends URLClassLoader {
 
     NextVersionClassLoader() {
         super(
-                new URL[] {codeLocation(EngineNode.class), codeLocation(NextVersionClassLoader.class)},
+                classPath(),
                 NextVersionClassLoader.class.getClassLoader());
     }
 
-    private static URL codeLocation(Class<?> type) {
-        return type.getProtectionDomain().getCodeSource().getLocation();
+    private static URL[] classPath() {
+        List<URL> entries = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            try {
+                entries.add(Path.of(entry).toUri().toURL());
+            } catch (MalformedURLException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return entries.toArray(URL[]::new);
     }
 
     VersionedNode createNode(Path directory, String url, Ledger ledger, SubjectKeyStore keys)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that every finding has a message in both languages, with the same placeholders. */
 class CheckerFindingFormatterTest {
 
-    private static final Path SOURCES = Path.of("src/main/java/org/chancery/engine/conformance");
+    private static final Path SOURCES = Path.of("../conformance/src/main/java/org/chancery/engine/conformance");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-zA-Z:]+}");
 
     private static Properties bundle(String language) throws IOException {

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +51,7 @@ class OperatonRestCompatibilityTest {
             Files.write(models.resolve(file.getKey()), file.getValue());
         }
         Path own = Path.of(
-                Engine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+                EngineNode.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Process operaton = PlainOperatonServer.start(plain, own);
         try (Engine engine = ErrandServiceFixture.start(directory.resolve("engine"), new InMemoryLedger())) {
             EngineRestEndpoint rest = EngineRestEndpoint.of(engine);

@@ -52,7 +52,7 @@ public final class PlainOperatonServer implements ProcessEngineProvider {
     }
 
     public static void main(String[] arguments) throws Exception {
-        if (ClassLoader.getSystemResource("org/chancery/engine/Engine.class") != null) {
+        if (ClassLoader.getSystemResource("org/chancery/engine/node/EngineNode.class") != null) {
             throw new IllegalStateException("this would not be plain Operaton");
         }
         Path directory = Path.of(arguments[0]);

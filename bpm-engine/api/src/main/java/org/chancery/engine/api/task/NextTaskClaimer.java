@@ -18,7 +18,7 @@ import org.chancery.engine.api.task.InboxService.Sort;
 import org.chancery.engine.api.task.InboxService.Urgency;
 
 /** Implements {@link InboxService#claimNext} without locking: a caller that loses a claim tries the next task. */
-public final class NextTaskClaimer {
+final class NextTaskClaimer {
 
     private static final int BATCH_SIZE = 50;
 
@@ -30,7 +30,7 @@ public final class NextTaskClaimer {
 
     private NextTaskClaimer() {}
 
-    public static Optional<NextResult> claimNext(InboxService inboxes, Actor actor, Filter filter, String except) {
+    static Optional<NextResult> claimNext(InboxService inboxes, Actor actor, Filter filter, String except) {
         Filter claimable = filter.whose() == Scope.GROUPS ? filter.withScope(Scope.TO_DO, filter.urgency()) : filter;
         Set<String> seen = new HashSet<>(Set.of(except));
         int skipped = 0;

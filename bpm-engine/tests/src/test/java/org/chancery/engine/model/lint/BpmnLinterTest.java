@@ -79,7 +79,7 @@ class BpmnLinterTest {
     void eachRuleIsBrokenBySomeLine() throws IOException {
         Set<String> codes = new TreeSet<>();
         Pattern code = Pattern.compile("(?m)^((?:bpmn|unrunnable|advice)\\.[a-z-]+)=");
-        code.matcher(Files.readString(Path.of("src/main/resources/org/chancery/engine/messages_en.properties")))
+        code.matcher(Files.readString(Path.of("../api/src/main/resources/org/chancery/engine/messages_en.properties")))
                 .results()
                 .forEach(found -> codes.add(found.group(1)));
         codes.remove("unrunnable.no-process"); // cannot be expressed in the notation
