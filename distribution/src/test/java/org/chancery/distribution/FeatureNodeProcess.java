@@ -24,7 +24,7 @@ import org.awaitility.core.ConditionFactory;
 import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.security.DemoAccounts;
 import org.chancery.console.security.NodeTokenVerifier;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.testkit.TestJvm;
 

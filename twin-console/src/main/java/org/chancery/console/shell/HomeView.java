@@ -7,7 +7,7 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.module.EngineModules;
 
 /** The root route, which forwards to the start page for the user's role. */
 @Route("")

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
-import org.chancery.engine.json.JsonCodec;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
 
 /**
  * Signs lists of messages with BBS (draft-irtf-cfrg-bbs-signatures, BLS12-381-SHA-256). It runs the library that the
