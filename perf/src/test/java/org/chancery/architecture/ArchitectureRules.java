@@ -19,6 +19,7 @@ abstract class ArchitectureRules {
     Stream<DynamicTest> rules() {
         return Stream.of(getClass().getDeclaredFields())
                 .filter(field -> ArchRule.class.isAssignableFrom(field.getType()))
-                .map(field -> DynamicTest.dynamicTest(field.getName(), () -> ((ArchRule) field.get(null)).check(classes)));
+                .map(field ->
+                        DynamicTest.dynamicTest(field.getName(), () -> ((ArchRule) field.get(null)).check(classes)));
     }
 }

@@ -40,7 +40,8 @@ class ConsoleArchitectureTest extends ArchitectureRules {
                             "..audit.attestation..",
                             "..audit.witness..",
                             "org.chancery.processes..")
-                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")).and(resideOutsideOfPackage("org.chancery.engine.api..")));
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
+                    .and(resideOutsideOfPackage("org.chancery.engine.api..")));
 
     static final ArchRule VIEWS_DO_NOT_USE_OPERATON_RATIS_OR_JDBC = noClasses()
             .that()

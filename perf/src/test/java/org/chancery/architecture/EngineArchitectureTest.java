@@ -73,8 +73,8 @@ class EngineArchitectureTest extends ArchitectureRules {
                             "org.chancery.engine.conformance..",
                             "org.chancery.audit",
                             "org.chancery.engine.api.value",
-"org.chancery.engine.spi.conformance",
-"org.chancery.engine.spi.expression",
+                            "org.chancery.engine.spi.conformance",
+                            "org.chancery.engine.spi.expression",
                             "org.chancery.audit.conformance",
                             "org.chancery.ledger",
                             "org.operaton.bpm.model..",
@@ -82,7 +82,8 @@ class EngineArchitectureTest extends ArchitectureRules {
                             "javax.xml..",
                             "com.cronutils..",
                             "com.fasterxml.jackson..")
-                    .or(type(EngineException.class)).or(type(SchemaLocationGuard.class))
+                    .or(type(EngineException.class))
+                    .or(type(SchemaLocationGuard.class))
                     .or(type(AnchorVerifier.class)));
 
     static final ArchRule clocksAreInjected = noClasses()

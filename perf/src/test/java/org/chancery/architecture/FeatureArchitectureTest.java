@@ -34,7 +34,8 @@ class FeatureArchitectureTest extends ArchitectureRules {
                             "org.operaton..",
                             "org.apache.ratis..",
                             "java.sql..")
-                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")).and(resideOutsideOfPackage("org.chancery.engine.api..")))
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
+                    .and(resideOutsideOfPackage("org.chancery.engine.api..")))
             .allowEmptyShould(true);
 
     static final ArchRule SERVICES_USE_NO_HIGHER_LAYER_AND_NO_SYSTEM_CLOCK = noClasses()

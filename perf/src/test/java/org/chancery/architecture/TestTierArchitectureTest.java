@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestTierArchitectureTest {
 
     /** Tests and test kits. The benchmarks are the fixtures of their module, so calls are followed through them too. */
-    private static final JavaClasses TEST_CODE = RepositoryClasses.at(
-            file -> file.matches(".*/target/test-classes/.*|/.+/testkit/target/.*|/perf/.*"));
+    private static final JavaClasses TEST_CODE =
+            RepositoryClasses.at(file -> file.matches(".*/target/test-classes/.*|/.+/testkit/target/.*|/perf/.*"));
 
     /** @param directories a pattern for the top-level directories that share a limit on {@code @KeepInFastTier} */
     @ParameterizedTest
@@ -22,8 +22,9 @@ class TestTierArchitectureTest {
         "(?!ledger-raft/|bpm-engine/|twin-console/|perf/)[^/]+, 0"
     })
     void testsFollowTheTierRules(String directories, int maxExceptions) {
-        JavaClasses tests = RepositoryClasses.at(file -> file.matches("/" + directories + "/(.*/)?target/test-classes/.*")
-                && !file.contains("/TestTierRulesTest$")); // these break the rules on purpose
+        JavaClasses tests =
+                RepositoryClasses.at(file -> file.matches("/" + directories + "/(.*/)?target/test-classes/.*")
+                        && !file.contains("/TestTierRulesTest$")); // these break the rules on purpose
         TestTierRules rules = new TestTierRules(TEST_CODE)
                 .expensive("LedgerNode", "LocalVoterGroup", "SpringApplication", "ConsoleFixture")
                 .ignoring("PostgresServer");

@@ -94,8 +94,8 @@ final class TestTierRules {
             }
         }
         if (exceptions.size() > maxExceptions) {
-            violations.add("At most " + maxExceptions + " tests here may have @KeepInFastTier, but found "
-                    + exceptions + ". Move one to a suite.");
+            violations.add("At most " + maxExceptions + " tests here may have @KeepInFastTier, but found " + exceptions
+                    + ". Move one to a suite.");
         }
         return List.copyOf(violations);
     }

@@ -30,7 +30,8 @@ class TwinArchitectureTest extends ArchitectureRules {
                             "org.operaton..",
                             "org.springframework..",
                             "com.vaadin..")
-                    .and(resideOutsideOfPackage("org.chancery.ledger.proof")).and(resideOutsideOfPackage("org.chancery.engine.api..")));
+                    .and(resideOutsideOfPackage("org.chancery.ledger.proof"))
+                    .and(resideOutsideOfPackage("org.chancery.engine.api..")));
 
     static final ArchRule JENA_ONLY_IN_RDF = onlyIn("org.apache.jena..", "..twin.rdf");
 

@@ -30,7 +30,8 @@ public final class Suite {
     public static final String BENCHMARK = "benchmark";
 
     /** Every tag that takes a test out of the fast tier. */
-    public static final Set<String> TAGS = Set.of(BROWSER, ACCESSIBILITY, POSTGRES, CLUSTER, FAULTS, INTEROP, BENCHMARK);
+    public static final Set<String> TAGS =
+            Set.of(BROWSER, ACCESSIBILITY, POSTGRES, CLUSTER, FAULTS, INTEROP, BENCHMARK);
 
     private Suite() {}
 }

@@ -49,7 +49,8 @@ abstract class AbstractInboxChecks {
     }
 
     TransactionRunner transactions() {
-        return new CommandTransactionRunner((ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
+        return new CommandTransactionRunner(
+                (ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
     }
 
     static void assertRejected(Runnable action, String code) {

@@ -182,8 +182,8 @@ class BulkTaskOperationTest {
                     return method.invoke(inboxes, arguments);
                 });
 
-        NextResult next = overtaken.claimNext(AMR_LI, ALL.withJurisdiction("26"), "")
-                .orElseThrow();
+        NextResult next =
+                overtaken.claimNext(AMR_LI, ALL.withJurisdiction("26"), "").orElseThrow();
         assertThat(next.skipped()).isEqualTo(1);
         assertThat(assignees("26")).containsExactly("p-wang", "p-li");
     }

@@ -57,8 +57,8 @@ class EngineMessagesTest {
                 "model.missing-decision",
                 "model.missing-process"));
         try (Stream<Path> sources = Files.walk(Path.of(".."))) {
-            for (Path source :
-                    sources.filter(file -> file.toString().matches("(?!.*testkit).*src.main.java.*\\.java")).toList()) {
+            for (Path source : sources.filter(file -> file.toString().matches("(?!.*testkit).*src.main.java.*\\.java"))
+                    .toList()) {
                 String text = Files.readString(source).replaceAll("@Command\\(.*", ""); // names, not error codes
                 Matcher code = CODE.matcher(text);
                 while (code.find()) {

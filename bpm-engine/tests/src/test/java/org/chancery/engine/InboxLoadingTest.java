@@ -66,7 +66,8 @@ class InboxLoadingTest {
     }
 
     private static TransactionRunner transactions() {
-        return new CommandTransactionRunner((ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
+        return new CommandTransactionRunner(
+                (ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
     }
 
     private static <T> T spy(Class<T> type, T real, String call, Consumer<Object> listener) {

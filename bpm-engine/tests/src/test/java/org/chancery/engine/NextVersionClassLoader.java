@@ -45,9 +45,7 @@ final class NextVersionClassLoader extends URLClassLoader {
             """;
 
     NextVersionClassLoader() {
-        super(
-                classPath(),
-                NextVersionClassLoader.class.getClassLoader());
+        super(classPath(), NextVersionClassLoader.class.getClassLoader());
     }
 
     private static URL[] classPath() {

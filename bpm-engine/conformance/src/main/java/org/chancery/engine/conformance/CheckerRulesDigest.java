@@ -29,7 +29,12 @@ import org.operaton.bpm.model.bpmn.Bpmn;
 final class CheckerRulesDigest {
 
     private static final List<Class<?>> PACKAGES = Stream.concat(
-                    Stream.of(CheckerRulesDigest.class, CheckerFinding.class, FeelExpression.class, SchemaLocationGuard.class, CaseValues.class),
+                    Stream.of(
+                            CheckerRulesDigest.class,
+                            CheckerFinding.class,
+                            FeelExpression.class,
+                            SchemaLocationGuard.class,
+                            CaseValues.class),
                     ModuleCheckerRunner.EXTENSIONS.stream().<Class<?>>map(ConformanceExtension::getClass))
             .toList();
 

@@ -111,6 +111,13 @@ record RecordStep(
 
     /** Returns a copy of the finding that is located at this step. */
     CheckerFinding locate(CheckerFinding finding) {
-        return new CheckerFinding(finding.kind(), finding.caseName(), leaf(), number(), finding.element(), finding.code(), finding.details());
+        return new CheckerFinding(
+                finding.kind(),
+                finding.caseName(),
+                leaf(),
+                number(),
+                finding.element(),
+                finding.code(),
+                finding.details());
     }
 }

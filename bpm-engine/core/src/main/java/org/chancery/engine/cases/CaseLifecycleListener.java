@@ -56,7 +56,8 @@ public final class CaseLifecycleListener implements ExecutionListener {
         new CaseSlaClock(connection, caseEntity.number(), caseEntity.rootId(), now).close();
         cases.markEnded(caseEntity.number(), status, now);
         CaseExtension.installed().forEach(module -> module.onCaseChanged(caseEntity.number(), clock));
-        CaseExtension.installed().forEach(module -> module.onCaseEnded(connection, caseEntity, new EndedInstance(instance)));
+        CaseExtension.installed()
+                .forEach(module -> module.onCaseEnded(connection, caseEntity, new EndedInstance(instance)));
         if (status != caseEntity.status()) {
             new CaseEventRecorder(connection, caseEntity.rootId()).recordStatus(status);
         }

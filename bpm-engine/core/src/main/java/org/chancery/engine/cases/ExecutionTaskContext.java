@@ -64,7 +64,8 @@ public final class ExecutionTaskContext implements ServiceTaskContext {
     @Override
     public Optional<Attachment> findNewestDocument(Optional<String> attachedBy) {
         ShardReplica replica = shard.replica();
-        return new DocumentContentReader(keys, replica.ledger(), replica.privatePartReader()).findNewest(connection, caseNumber(), attachedBy);
+        return new DocumentContentReader(keys, replica.ledger(), replica.privatePartReader())
+                .findNewest(connection, caseNumber(), attachedBy);
     }
 
     @Override

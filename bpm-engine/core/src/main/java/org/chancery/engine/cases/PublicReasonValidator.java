@@ -53,7 +53,9 @@ public final class PublicReasonValidator {
 
     /** Normalises text so that spaces or punctuation inside a name do not prevent a match. */
     private static String normalize(String text) {
-        return SEPARATORS.matcher(PublicReasonFormat.toNfkc(text).toLowerCase(Locale.ROOT)).replaceAll("");
+        return SEPARATORS
+                .matcher(PublicReasonFormat.toNfkc(text).toLowerCase(Locale.ROOT))
+                .replaceAll("");
     }
 
     /** Requires a letter: two Chinese characters can be a name, but two digits are only a share. */

@@ -269,7 +269,13 @@ public final class DefaultModelService implements DeployedModels {
 
     @Override
     public Optional<String> findLatestDefinition(String process) {
-        return list(repository.createProcessDefinitionQuery().processDefinitionKey(process).latestVersion()).stream().findFirst().map(ProcessDefinition::getId);
+        return list(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(process)
+                        .latestVersion())
+                .stream()
+                .findFirst()
+                .map(ProcessDefinition::getId);
     }
 
     @Override

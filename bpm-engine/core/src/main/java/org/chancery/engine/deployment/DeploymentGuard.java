@@ -40,7 +40,11 @@ public final class DeploymentGuard implements Deployer {
         }
         Map<String, byte[]> resources = new HashMap<>();
         deployment.getResources().forEach((name, resource) -> resources.put(name, resource.getBytes()));
-        DeploymentValidator validator = new DeploymentValidator(new OperatonDeploymentTarget(), checker, resources, ActorContext.current().isPresent());
+        DeploymentValidator validator = new DeploymentValidator(
+                new OperatonDeploymentTarget(),
+                checker,
+                resources,
+                ActorContext.current().isPresent());
         List<Finding> findings = validator.errors();
         if (!findings.isEmpty()) {
             throw new ModelRefused(findings);

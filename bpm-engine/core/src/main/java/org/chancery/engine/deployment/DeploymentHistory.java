@@ -69,9 +69,7 @@ public record DeploymentHistory(ProcessEngine engine, DeploymentResourceCache fi
 
     /** Returns the keys of the processes that Operaton would deploy from the readable files. */
     public static List<String> processKeys(ModelFiles files) {
-        return ModelFile.readAll(files, ".bpmn")
-                .flatMap(ModelFile::processKeys)
-                .toList();
+        return ModelFile.readAll(files, ".bpmn").flatMap(ModelFile::processKeys).toList();
     }
 
     /**

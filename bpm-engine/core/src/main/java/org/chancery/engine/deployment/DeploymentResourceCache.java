@@ -62,7 +62,8 @@ public final class DeploymentResourceCache {
     public ProcessMetadata process(String definitionId) {
         return getOrLoad(processes, definitionId, id -> {
             ProcessDefinition definition = repository.getProcessDefinition(id);
-            return ProcessMetadataParser.parse(parseModel(definition, definition.getResourceName()), definition.getKey());
+            return ProcessMetadataParser.parse(
+                    parseModel(definition, definition.getResourceName()), definition.getKey());
         });
     }
 

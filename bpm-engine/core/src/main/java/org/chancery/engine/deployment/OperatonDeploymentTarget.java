@@ -118,7 +118,9 @@ public final class OperatonDeploymentTarget implements DeploymentTarget {
     @Override
     public Set<String> findGroups() {
         Set<String> groups = new TreeSet<>();
-        new StaffRepository(connection()).findAll().forEach(member -> groups.addAll(TaskAssignment.departments(member.account())));
+        new StaffRepository(connection())
+                .findAll()
+                .forEach(member -> groups.addAll(TaskAssignment.departments(member.account())));
         new OrgChartRepository(connection()).positions().forEach(position -> groups.addAll(position.groups()));
         return groups;
     }

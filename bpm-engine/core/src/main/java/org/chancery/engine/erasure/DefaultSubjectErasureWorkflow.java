@@ -33,7 +33,8 @@ import org.chancery.ledger.SubjectKeyStore;
 import org.chancery.ledger.proof.ReceiptContents;
 
 /** Implements {@link SubjectErasureWorkflow} for one kind of subject. */
-public final class DefaultSubjectErasureWorkflow extends ErasureExecutor<SubjectErasure> implements SubjectErasureWorkflow {
+public final class DefaultSubjectErasureWorkflow extends ErasureExecutor<SubjectErasure>
+        implements SubjectErasureWorkflow {
 
     private static final int SALT_BYTES = 16;
 
@@ -44,7 +45,10 @@ public final class DefaultSubjectErasureWorkflow extends ErasureExecutor<Subject
 
     /** See {@link ModuleContext#newErasureWorkflow}. */
     public DefaultSubjectErasureWorkflow(
-            ModuleContext context, Function<Leaf, Optional<PrivatePart>> decryptor, String kind, BiConsumer<BusinessTransition, Target> describer) {
+            ModuleContext context,
+            Function<Leaf, Optional<PrivatePart>> decryptor,
+            String kind,
+            BiConsumer<BusinessTransition, Target> describer) {
         this.context = context;
         this.decryptor = decryptor;
         this.kind = kind;
@@ -159,8 +163,7 @@ public final class DefaultSubjectErasureWorkflow extends ErasureExecutor<Subject
         byte[] noCaseSalt = {}; // a record without a case stores its own salt seed
         return ReceiptContents.withValues(
                 context.ledger().receipt(leaf.index()),
-                CommittedValueResolver.resolveAll(
-                        leaf, decryptor.apply(leaf).orElseThrow(), noCaseSalt));
+                CommittedValueResolver.resolveAll(leaf, decryptor.apply(leaf).orElseThrow(), noCaseSalt));
     }
 
     @Override

@@ -61,7 +61,8 @@ public final class OpenCaseModule implements TemplateExtension, DeploymentExtens
                     .map(process -> OpeningTarget.of(service, process, pack.forms()::get));
         }
         ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
-        DefaultModelService models = new DefaultModelService(engine.getProcessEngine(), new CommandTransactionRunner(engine));
+        DefaultModelService models =
+                new DefaultModelService(engine.getProcessEngine(), new CommandTransactionRunner(engine));
         try {
             return pack.files()
                     .manifest()

@@ -92,9 +92,8 @@ record OpenCaseTask(String service, Map<String, String> fields, Map<String, Stri
 
         values.replaceAll((field, value) -> CaseValueCodec.encode(value));
         if (!personal.isEmpty()) {
-            PersonalValue.Encrypted encrypted = PersonalValueStore.current()
-                    .orElseThrow()
-                    .encrypt(new PersonalValue(personal, subjects, Set.of()));
+            PersonalValue.Encrypted encrypted =
+                    PersonalValueStore.current().orElseThrow().encrypt(new PersonalValue(personal, subjects, Set.of()));
             values.put(
                     CaseOpener.PERSONAL,
                     List.of(Base64.getEncoder().encodeToString(encrypted.ciphertext()), encrypted.commitment()));

@@ -47,7 +47,8 @@ public record EngineComponents(
         ModelRuleChecker modelChecker,
         ReleaseScheduler releases,
         DefaultCaseService cases,
-        DefaultUserTaskService tasks) implements ModuleContext {
+        DefaultUserTaskService tasks)
+        implements ModuleContext {
 
     /** Returns the components behind the context that the engine has passed to one of its own modules. */
     public static EngineComponents of(ModuleContext context) {
@@ -65,7 +66,8 @@ public record EngineComponents(
     }
 
     @Override
-    public SubjectErasureWorkflow newErasureWorkflow(String kind, BiConsumer<BusinessTransition, SubjectErasure.Target> describer) {
+    public SubjectErasureWorkflow newErasureWorkflow(
+            String kind, BiConsumer<BusinessTransition, SubjectErasure.Target> describer) {
         return new DefaultSubjectErasureWorkflow(this, decryptor, kind, describer);
     }
 }

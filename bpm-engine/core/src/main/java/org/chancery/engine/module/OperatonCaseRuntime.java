@@ -35,9 +35,14 @@ record OperatonCaseRuntime(EngineComponents components) implements CaseRuntime {
     }
 
     @Override
-    public String open(Connection connection, String service, FormSchema form, Map<String, Object> values, String request) {
+    public String open(
+            Connection connection, String service, FormSchema form, Map<String, Object> values, String request) {
         ProcessDefinition definition = components.models().requireLatestActive(service);
-        return components.cases().starter().prepareOpening(OFFICE, definition, form, values, request, (same, number) -> {}).apply(connection);
+        return components
+                .cases()
+                .starter()
+                .prepareOpening(OFFICE, definition, form, values, request, (same, number) -> {})
+                .apply(connection);
     }
 
     @Override
@@ -52,20 +57,36 @@ record OperatonCaseRuntime(EngineComponents components) implements CaseRuntime {
 
     @Override
     public String startProcess(CaseEntity inserted, Map<String, Object> variables) {
-        return runtime().startProcessInstanceById(inserted.definitionId(), inserted.number(), variables).getProcessInstanceId();
+        return runtime()
+                .startProcessInstanceById(inserted.definitionId(), inserted.number(), variables)
+                .getProcessInstanceId();
     }
 
     @Override
     public List<MessageSubscription> findSubscriptions(CaseEntity caseEntity, String message) {
-        return runtime().createProcessInstanceQuery().rootProcessInstanceId(caseEntity.rootId()).active().list().stream()
+        return runtime()
+                .createProcessInstanceQuery()
+                .rootProcessInstanceId(caseEntity.rootId())
+                .active()
+                .list()
+                .stream()
                 .flatMap(process -> findOldestSubscription(process, message).stream())
                 .toList();
     }
 
     private Optional<MessageSubscription> findOldestSubscription(ProcessInstance process, String message) {
-        return runtime().createEventSubscriptionQuery().processInstanceId(process.getId()).eventType("message").eventName(message).orderByCreated().asc().list().stream()
+        return runtime()
+                .createEventSubscriptionQuery()
+                .processInstanceId(process.getId())
+                .eventType("message")
+                .eventName(message)
+                .orderByCreated()
+                .asc()
+                .list()
+                .stream()
                 .findFirst()
-                .map(waiting -> new MessageSubscription(message, process.getProcessDefinitionId(), waiting.getActivityId(), waiting.getExecutionId()));
+                .map(waiting -> new MessageSubscription(
+                        message, process.getProcessDefinitionId(), waiting.getActivityId(), waiting.getExecutionId()));
     }
 
     @Override
@@ -83,7 +104,14 @@ record OperatonCaseRuntime(EngineComponents components) implements CaseRuntime {
     private static LockedTask toLockedTask(LockedExternalTask task) {
         Map<String, String> properties = new HashMap<>(task.getExtensionProperties());
         properties.entrySet().removeIf(property -> property.getKey() == null || property.getValue() == null);
-        return new LockedTask(task.getId(), task.getTopicName(), Objects.toString(task.getBusinessKey(), ""), task.getProcessDefinitionId(), task.getActivityId(), new HashMap<>(task.getVariables()), Map.copyOf(properties));
+        return new LockedTask(
+                task.getId(),
+                task.getTopicName(),
+                Objects.toString(task.getBusinessKey(), ""),
+                task.getProcessDefinitionId(),
+                task.getActivityId(),
+                new HashMap<>(task.getVariables()),
+                Map.copyOf(properties));
     }
 
     @Override
@@ -93,7 +121,8 @@ record OperatonCaseRuntime(EngineComponents components) implements CaseRuntime {
 
     @Override
     public void failTask(String taskId, String worker, String reason, int attempts, Duration retryDelay) {
-        ExternalTask task = externalTasks().createExternalTaskQuery().externalTaskId(taskId).singleResult();
+        ExternalTask task =
+                externalTasks().createExternalTaskQuery().externalTaskId(taskId).singleResult();
         if (task != null) { // otherwise the case has taken another path
             int retries = Objects.requireNonNullElse(task.getRetries(), attempts) - 1;
             externalTasks().handleFailure(taskId, worker, reason, Math.max(retries, 0), retryDelay.toMillis());
@@ -102,7 +131,11 @@ record OperatonCaseRuntime(EngineComponents components) implements CaseRuntime {
 
     @Override
     public boolean isVisible(Connection connection, Actor user, CaseEntity caseEntity) {
-        return new CaseAccessPolicy(components.engine().getTaskService(), components.models().files()).visibility(user, caseEntity, new CaseRepository(connection)).isPresent();
+        return new CaseAccessPolicy(
+                        components.engine().getTaskService(),
+                        components.models().files())
+                .visibility(user, caseEntity, new CaseRepository(connection))
+                .isPresent();
     }
 
     @Override

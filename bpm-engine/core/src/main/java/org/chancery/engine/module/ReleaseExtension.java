@@ -13,5 +13,11 @@ import org.operaton.bpm.engine.ProcessEngine;
 public interface ReleaseExtension extends EngineModule {
 
     /** Called once for each shard that starts on this node, before its services exist. Must not write. */
-    ReleaseScheduler newScheduler(EngineConfig config, ShardContext shard, Ledger ledger, ProcessEngine engine, TransactionRunner transactions, DefaultModelService models);
+    ReleaseScheduler newScheduler(
+            EngineConfig config,
+            ShardContext shard,
+            Ledger ledger,
+            ProcessEngine engine,
+            TransactionRunner transactions,
+            DefaultModelService models);
 }

@@ -84,8 +84,8 @@ record DefaultEngineTransaction(Connection connection) implements EngineTransact
     @Override
     public Optional<WaitingStep> findWaitingStep(String executionId, Optional<String> template) {
         return template.isPresent()
- ? ExternalTaskStep.find(connection, executionId, template.get())
- : ExternalTaskStep.find(connection, executionId);
+                ? ExternalTaskStep.find(connection, executionId, template.get())
+                : ExternalTaskStep.find(connection, executionId);
     }
 
     @Override
@@ -109,6 +109,7 @@ record DefaultEngineTransaction(Connection connection) implements EngineTransact
 
     @Override
     public boolean isBeingErased(String personId) {
-        return new ErasureRepository(connection).lockOpen(personId).stream().anyMatch(erasure -> erasure.state() == ErasureService.State.CONFIRMED);
+        return new ErasureRepository(connection)
+                .lockOpen(personId).stream().anyMatch(erasure -> erasure.state() == ErasureService.State.CONFIRMED);
     }
 }

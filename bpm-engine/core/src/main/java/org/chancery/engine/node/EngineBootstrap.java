@@ -285,7 +285,9 @@ public final class EngineBootstrap {
         ProcessEngine engine = configuration.getProcessEngine();
         TransactionRunner transactions = new CommandTransactionRunner(configuration);
         DefaultModelService models = new DefaultModelService(engine, transactions);
-        ReleaseScheduler deployer = EngineModules.implementing(ReleaseExtension.class).getFirst().newScheduler(config, shard, ledger, engine, transactions, models);
+        ReleaseScheduler deployer = EngineModules.implementing(ReleaseExtension.class)
+                .getFirst()
+                .newScheduler(config, shard, ledger, engine, transactions, models);
         FormInputValidator input =
                 new FormInputValidator(config.checks(), (source, key) -> isListed(transactions, source, key));
         CaseAccessPolicy rights = new CaseAccessPolicy(engine.getTaskService(), models.files());

@@ -354,7 +354,8 @@ public record CaseRepository(Connection connection) implements CaseStore {
     }
 
     private List<CaseEntity> findAll(String condition, String value) {
-        return GateTransaction.cachedQuery(connection, "select * from CH_CASE where " + condition, CaseRepository::mapRow, value);
+        return GateTransaction.cachedQuery(
+                connection, "select * from CH_CASE where " + condition, CaseRepository::mapRow, value);
     }
 
     private static String placeholders(int count) {

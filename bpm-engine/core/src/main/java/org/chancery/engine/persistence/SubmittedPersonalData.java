@@ -73,8 +73,8 @@ public final class SubmittedPersonalData {
                 assigned.putIfAbsent(slot, "");
             }
         });
-        assigned.forEach((slot, text) -> entries.add(new Entry(
-                CaseSubjectIds.entryName(list.key(), slot), persons.forListEntry(list, slot), text)));
+        assigned.forEach((slot, text) -> entries.add(
+                new Entry(CaseSubjectIds.entryName(list.key(), slot), persons.forListEntry(list, slot), text)));
     }
 
     private static List<JsonNode> parseRows(FormField list, String json) {

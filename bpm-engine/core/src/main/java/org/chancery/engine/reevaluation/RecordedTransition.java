@@ -30,7 +30,8 @@ import org.chancery.ledger.Leaf;
  * @param verifiedValues the private values that match their commitments, by name
  *
  */
-public record RecordedTransition(long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues) {
+public record RecordedTransition(
+        long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues) {
 
     /** Parses the transitions in a leaf that belong to the case with this salt and pseudonym. */
     static List<RecordedTransition> parseAll(

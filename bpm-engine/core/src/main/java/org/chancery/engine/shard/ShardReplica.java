@@ -32,7 +32,8 @@ public record ShardReplica(
         SubjectKeyStore keys,
         Function<Leaf, Optional<PrivatePart>> privatePartReader,
         LongSupplier appliedWatermark,
-        EngineServices services) implements ShardReader {
+        EngineServices services)
+        implements ShardReader {
 
     /** Used only for the main shard. */
     public ShardCoordinator coordinator() {

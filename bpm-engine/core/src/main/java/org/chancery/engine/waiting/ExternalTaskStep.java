@@ -14,7 +14,8 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.SuspensionState;
 
 /** A waiting step, which Operaton stores as an external task that no worker can fetch. */
-public record ExternalTaskStep(String executionId, String caseNumber, String rootId, boolean blocked) implements WaitingStep {
+public record ExternalTaskStep(String executionId, String caseNumber, String rootId, boolean blocked)
+        implements WaitingStep {
 
     private static final String QUERY =
             "select t.EXECUTION_ID_, c.NUMBER_, c.ROOT_ID_, t.SUSPENSION_STATE_, coalesce(t.RETRIES_, 1)"

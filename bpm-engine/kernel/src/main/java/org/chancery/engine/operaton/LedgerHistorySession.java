@@ -111,9 +111,7 @@ final class LedgerHistorySession extends BatchDbSqlSession {
         }
         GateTransaction transaction =
                 GateTransaction.of(sqlSession.getConnection()).orElseThrow();
-        transaction.recordHistory(
-                rootOf(entity),
-                transaction.gate().deriveRowImage(sql.getSql(), parameters));
+        transaction.recordHistory(rootOf(entity), transaction.gate().deriveRowImage(sql.getSql(), parameters));
     }
 
     /** Returns the root process instance of a history entity, or an empty string. */

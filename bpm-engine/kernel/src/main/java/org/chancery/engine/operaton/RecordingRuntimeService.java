@@ -45,7 +45,8 @@ final class RecordingRuntimeService extends RuntimeServiceImpl {
     }
 
     /** Creates the transition for an intervention in the process by the current actor. */
-    static BusinessTransition interventionTransition(String type, ExecutionEntity process, BusinessTransition.Model model) {
+    static BusinessTransition interventionTransition(
+            String type, ExecutionEntity process, BusinessTransition.Model model) {
         InterventionGuard.requireAllowed(process);
         return GateTransactionContext.newTransition(
                         type, ClockUtil.getCurrentTime().toInstant(), model, process.getRootProcessInstanceId())

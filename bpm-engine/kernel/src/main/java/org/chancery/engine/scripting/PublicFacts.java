@@ -20,12 +20,16 @@ public final class PublicFacts implements BpmnParseListener {
     public void parseProcess(Element process, ProcessDefinitionEntity definition) {
         Map<String, String> properties = BpmnParseUtil.parseOperatonExtensionProperties(process);
         if (properties != null) {
-            definition.setProperty(ProcessMetadataParser.PUBLIC_FACTS, BpmnDom.parseNames(properties.getOrDefault(ProcessMetadataParser.PUBLIC_FACTS, "")));
+            definition.setProperty(
+                    ProcessMetadataParser.PUBLIC_FACTS,
+                    BpmnDom.parseNames(properties.getOrDefault(ProcessMetadataParser.PUBLIC_FACTS, "")));
         }
     }
 
     @SuppressWarnings("unchecked")
     public static Set<String> of(ProcessDefinitionEntity definition) {
-        return definition.getProperty(ProcessMetadataParser.PUBLIC_FACTS) instanceof Set<?> names ? (Set<String>) names : Set.of();
+        return definition.getProperty(ProcessMetadataParser.PUBLIC_FACTS) instanceof Set<?> names
+                ? (Set<String>) names
+                : Set.of();
     }
 }

@@ -256,7 +256,8 @@ public final class DmnDecision implements CompiledDecision {
 
     @Override
     public Result evaluate(Function<String, Object> variables, ZoneId zone, Instant time) {
-        DecisionOutcome outcome = evaluateWithRequirements(new FeelEnvironment(variables, zone, units -> {}), time).getLast();
+        DecisionOutcome outcome = evaluateWithRequirements(new FeelEnvironment(variables, zone, units -> {}), time)
+                .getLast();
         return new Result(outcome.rules(), outcome.rows());
     }
 }

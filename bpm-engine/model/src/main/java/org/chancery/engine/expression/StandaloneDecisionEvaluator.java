@@ -17,7 +17,8 @@ public record StandaloneDecisionEvaluator(CompiledDecision decision, Map<String,
      */
     public DecisionResult evaluate(int version, String sha256, Clock clock) {
         try {
-            CompiledDecision.Result outcome = decision.evaluate(name -> CaseValues.normalize(inputs.get(name)), clock.getZone(), clock.instant());
+            CompiledDecision.Result outcome =
+                    decision.evaluate(name -> CaseValues.normalize(inputs.get(name)), clock.getZone(), clock.instant());
             return new DecisionResult(version, sha256, outcome.rules(), outcome.rows());
         } catch (EngineException e) {
             throw new EngineException.Failed("the table's rules conflict or cannot be evaluated", e);

@@ -344,8 +344,8 @@ final class DataFlowBuilder {
                 .filter(name -> !name.equals(MessageDeclarations.HANDLER_NAME)
                         && TemplateRule.tryParse(implementation).isEmpty())
                 .isPresent();
-        Set<String> declared =
-                new HashSet<>(names(element, receives ? MessageDeclarationParser.FIELDS : ProcessMetadataParser.WORKER_RESULTS));
+        Set<String> declared = new HashSet<>(
+                names(element, receives ? MessageDeclarationParser.FIELDS : ProcessMetadataParser.WORKER_RESULTS));
         Point done = graph.add(
                 code || submits && form.isEmpty() && !receives && !node.hasTrigger("timer") ? Kind.UNKNOWN : Kind.STEP,
                 ready);
@@ -391,7 +391,8 @@ final class DataFlowBuilder {
                             variables.read(ready, site(element, name), ExpressionSignature.variable(name), false));
         }
         if (MessageDeclarationParser.callsSendHandler(implementation)) {
-            readListed(element, MessageDeclarationParser.RECIPIENT, Input.required(StaticType.STRING), variables, ready);
+            readListed(
+                    element, MessageDeclarationParser.RECIPIENT, Input.required(StaticType.STRING), variables, ready);
         }
         BpmnDom.extensions(element, "errorEventDefinition")
                 .map(error -> error.getAttribute("expression"))

@@ -26,7 +26,8 @@ public final class DefaultModelCheckService implements ModelCheckService {
     /** Rules that block a release from the workbench. They do not apply to direct deployments. */
     private final List<ModelRule> releaseRules;
 
-    public DefaultModelCheckService(TransactionRunner transactions, DeploymentTarget target, ModelRuleChecker checker, EngineConfig config) {
+    public DefaultModelCheckService(
+            TransactionRunner transactions, DeploymentTarget target, ModelRuleChecker checker, EngineConfig config) {
         this.transactions = transactions;
         this.target = target;
         this.checker = checker;

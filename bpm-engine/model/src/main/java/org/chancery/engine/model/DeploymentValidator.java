@@ -44,7 +44,11 @@ public final class DeploymentValidator {
      * @param resources file name to content
      * @param checkOrganisation false when the node itself deploys, which must not depend on who is on the staff
      */
-    public DeploymentValidator(DeploymentTarget target, ModelRuleChecker checker, Map<String, byte[]> resources, boolean checkOrganisation) {
+    public DeploymentValidator(
+            DeploymentTarget target,
+            ModelRuleChecker checker,
+            Map<String, byte[]> resources,
+            boolean checkOrganisation) {
         this.target = target;
         this.latestFiles = target.findLatestFiles();
         this.resources = new TreeMap<>(resources);

@@ -115,8 +115,8 @@ final class ExtensionPropertyRules {
     static Stream<Finding> checkJurisdiction(ParsedDeployment files, ModelFile file, Element element) {
         return Stream.concat(
                 processProperty(file, element, ProcessMetadataParser.JURISDICTION)
-                        .filter(key ->
-                                !isValidRoutingField(files, ProcessMetadataParser.parse(file, element.getAttribute("id")), key))
+                        .filter(key -> !isValidRoutingField(
+                                files, ProcessMetadataParser.parse(file, element.getAttribute("id")), key))
                         .map(key -> finding(file, element, "model.jurisdiction", Map.of("name", key))),
                 processProperty(file, element, ProcessMetadataParser.SHARD)
                         .filter(shard -> !shard.equals(ShardRegistry.MAIN))

@@ -41,7 +41,8 @@ final class MessageDeclarationParser {
     /** Returns whether the element references the send handler, even if it is misconfigured. */
     static boolean callsSendHandler(Element at) {
         return BpmnDom.attributes(at)
-                .anyMatch(attribute -> attribute.getNodeValue().strip().equals("${" + MessageDeclarations.HANDLER_NAME + "}"));
+                .anyMatch(attribute ->
+                        attribute.getNodeValue().strip().equals("${" + MessageDeclarations.HANDLER_NAME + "}"));
     }
 
     /** Returns the element's outgoing message; empty if it sends none or lacks the name or recipient. */

@@ -115,8 +115,7 @@ public final class ProcessMetadataParser implements ProcessParser {
             } else if (BpmnDom.isProperty(element, WORKER_INPUTS)) {
                 workerInputs.put(BpmnDom.ownerId(element), BpmnDom.parseNames(element.getAttribute("value")));
             } else if (BpmnDom.isProperty(element, PERSONAL_WORKER_INPUTS)) {
-                personalWorkerInputs.put(
-                        BpmnDom.ownerId(element), BpmnDom.parseNames(element.getAttribute("value")));
+                personalWorkerInputs.put(BpmnDom.ownerId(element), BpmnDom.parseNames(element.getAttribute("value")));
             } else if (BpmnDom.isProperty(element, RETENTION_DAYS)) {
                 retention = parseDays(element.getAttribute("value"));
             } else if (BpmnDom.is(element, "sequenceFlow")) {

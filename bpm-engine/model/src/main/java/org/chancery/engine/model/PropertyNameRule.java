@@ -31,7 +31,9 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ProcessMetadataParser.OPENED_BY,
             ProcessMetadataParser.EX_OFFICIO);
     private static final Set<String> OF_WORKER = Set.of(
-            ProcessMetadataParser.WORKER_INPUTS, ProcessMetadataParser.PERSONAL_WORKER_INPUTS, ProcessMetadataParser.WORKER_RESULTS);
+            ProcessMetadataParser.WORKER_INPUTS,
+            ProcessMetadataParser.PERSONAL_WORKER_INPUTS,
+            ProcessMetadataParser.WORKER_RESULTS);
     private static final Set<String> OTHERS = Set.of(
             ModelStepParser.TARGET,
             ModelStepParser.OPTIONAL,

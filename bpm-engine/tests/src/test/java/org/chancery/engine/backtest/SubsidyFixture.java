@@ -126,7 +126,8 @@ final class SubsidyFixture implements AutoCloseable {
     }
 
     TransactionRunner transactions() {
-        return new CommandTransactionRunner((ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
+        return new CommandTransactionRunner(
+                (ProcessEngineConfigurationImpl) operaton().getProcessEngineConfiguration());
     }
 
     PrivatePart decrypt(Leaf leaf) {

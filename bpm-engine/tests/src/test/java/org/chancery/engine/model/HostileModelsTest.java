@@ -192,7 +192,8 @@ class HostileModelsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"java.lang.Throwable", "org.chancery.engine.api.EngineException$NotPermitted", "a.b", "x y", "[B"})
+            strings = {"java.lang.Throwable", "org.chancery.engine.api.EngineException$NotPermitted", "a.b", "x y", "[B"
+            })
     void errorCodeThatNamesAnExceptionIsRejected(String code) {
         assertThat(findings(error(code)))
                 .extracting(Finding::code, Finding::element)

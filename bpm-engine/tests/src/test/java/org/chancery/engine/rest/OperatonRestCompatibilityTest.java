@@ -50,8 +50,11 @@ class OperatonRestCompatibilityTest {
                 ErrandServiceFixture.bundle().resources().entrySet()) {
             Files.write(models.resolve(file.getKey()), file.getValue());
         }
-        Path own = Path.of(
-                EngineNode.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path own = Path.of(EngineNode.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         Process operaton = PlainOperatonServer.start(plain, own);
         try (Engine engine = ErrandServiceFixture.start(directory.resolve("engine"), new InMemoryLedger())) {
             EngineRestEndpoint rest = EngineRestEndpoint.of(engine);

@@ -24,7 +24,9 @@ import org.chancery.engine.spi.template.TemplateExtension;
 public final class LabsModule implements TemplateExtension, DeploymentExtension, ScenarioExtension {
 
     private static final List<Sentence> SENTENCES = List.of(new Sentence(
-            new SentenceWording("the lab is graded", "实操评分完成"), true, (line, run) -> grade(line, ((DriverScenarioContext) run).driver())));
+            new SentenceWording("the lab is graded", "实操评分完成"),
+            true,
+            (line, run) -> grade(line, ((DriverScenarioContext) run).driver())));
 
     @Override
     public String id() {

@@ -19,7 +19,8 @@ import org.chancery.engine.spi.scenario.ScenarioStepException;
  *
  * @param lastActionLeaf the first leaf that the last action may have appended
  */
-public record CaseAssertion(ScenarioLine line, ScenarioCase actual, ScenarioTimeFormat timeFormat, long lastActionLeaf) {
+public record CaseAssertion(
+        ScenarioLine line, ScenarioCase actual, ScenarioTimeFormat timeFormat, long lastActionLeaf) {
 
     /** @throws ScenarioStepException with the expected and actual values */
     void check(ScenarioSentence sentence) {

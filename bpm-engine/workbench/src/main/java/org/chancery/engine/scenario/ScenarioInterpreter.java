@@ -143,7 +143,8 @@ public final class ScenarioInterpreter {
             case STEP_REJECTED ->
                 assertRejected(line, 2, () -> driver.complete(line.argument(0), line.argument(1), values));
             default ->
-                new CaseAssertion(line, driver.currentCase(), driver.environment().timeFormat(), lastActionLeaf)
+                new CaseAssertion(
+                                line, driver.currentCase(), driver.environment().timeFormat(), lastActionLeaf)
                         .check(sentence);
         }
     }

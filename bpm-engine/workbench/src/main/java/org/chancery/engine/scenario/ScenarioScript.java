@@ -82,7 +82,9 @@ public final class ScenarioScript {
                         .map(arguments -> new ScenarioLine(number, text, sentence, arguments, new LinkedHashMap<>())))
                 .findFirst()
                 .orElseThrow(() -> new ScenarioStepException(
-                        "scenario.not-understood", "like", String.join(" · ", SentenceWording.suggestions(text, sentences()))));
+                        "scenario.not-understood",
+                        "like",
+                        String.join(" · ", SentenceWording.suggestions(text, sentences()))));
     }
 
     List<ScenarioLine> lines() {

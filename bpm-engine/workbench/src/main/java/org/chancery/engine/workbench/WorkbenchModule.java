@@ -40,7 +40,8 @@ public final class WorkbenchModule implements ServiceExtension, ReleaseExtension
     @Override
     public void register(ModuleContext context) {
         EngineComponents c = EngineComponents.of(context);
-        ModelCheckService checks = new DefaultModelCheckService(c.transactions(), new OperatonDeploymentTarget(), c.modelChecker(), c.config());
+        ModelCheckService checks = new DefaultModelCheckService(
+                c.transactions(), new OperatonDeploymentTarget(), c.modelChecker(), c.config());
         DefaultScenarioService scenarios = new DefaultScenarioService(
                 c.config(), c.engine().getRepositoryService(), c.models(), SandboxEngineBootstrap::new);
         ServiceRegistry services = c.services();
@@ -61,7 +62,10 @@ public final class WorkbenchModule implements ServiceExtension, ReleaseExtension
         services.register(
                 ReleaseService.class,
                 new DefaultReleaseService(
-                        (ScheduledDeployer) c.releases(), checks, scenarios, PublicReasonFormat::validateReleaseReason));
+                        (ScheduledDeployer) c.releases(),
+                        checks,
+                        scenarios,
+                        PublicReasonFormat::validateReleaseReason));
         if (!c.isSandbox()) {
             LabGrader grader = new LabGrader(c, scenarios);
             c.leaderTasks().add(grader);
@@ -70,7 +74,13 @@ public final class WorkbenchModule implements ServiceExtension, ReleaseExtension
     }
 
     @Override
-    public ReleaseScheduler newScheduler(EngineConfig config, ShardContext shard, Ledger ledger, ProcessEngine engine, TransactionRunner transactions, DefaultModelService models) {
+    public ReleaseScheduler newScheduler(
+            EngineConfig config,
+            ShardContext shard,
+            Ledger ledger,
+            ProcessEngine engine,
+            TransactionRunner transactions,
+            DefaultModelService models) {
         return new ScheduledDeployer(config, shard, ledger, engine, transactions, models);
     }
 }

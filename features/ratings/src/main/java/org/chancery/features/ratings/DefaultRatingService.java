@@ -116,7 +116,8 @@ record DefaultRatingService(
     }
 
     private static Optional<CaseEntity> findOwnCase(Connection connection, Actor actor, String caseNumber) {
-        return EngineTransaction.of(connection).cases()
+        return EngineTransaction.of(connection)
+                .cases()
                 .findByNumber(caseNumber)
                 .filter(file -> file.applicant().equals(actor.personId()));
     }

@@ -36,8 +36,7 @@ final class RatingFollowUpHandler {
     private final SubjectKeyStore keys;
     private final Clock clock;
 
-    RatingFollowUpHandler(
-            CaseRuntime runtime, DeployedModels models, SubjectKeyStore keys, Clock clock) {
+    RatingFollowUpHandler(CaseRuntime runtime, DeployedModels models, SubjectKeyStore keys, Clock clock) {
         this.runtime = runtime;
         this.models = models;
         this.keys = keys;
@@ -62,8 +61,7 @@ final class RatingFollowUpHandler {
             Grade grade,
             Map<String, String> personal) {
         CaseStore cases = EngineTransaction.of(connection).cases();
-        String number =
-                runtime.newCaseNumber(connection, RatingService.FOLLOW_UP);
+        String number = runtime.newCaseNumber(connection, RatingService.FOLLOW_UP);
         CaseEntity followUp = newCase(definitionId, rater, number);
         cases.insert(followUp);
         Map<String, String> commitments = new TreeMap<>();
@@ -73,7 +71,9 @@ final class RatingFollowUpHandler {
                     .get(rater.personId());
             commitments.put(
                     field,
-                    EngineTransaction.of(connection).personalFields(keys).put(number, field, rater.personId(), key, value));
+                    EngineTransaction.of(connection)
+                            .personalFields(keys)
+                            .put(number, field, rater.personId(), key, value));
         });
         Map<String, Object> variables = Map.of(
                 "applicant", rater.personId(),
@@ -118,7 +118,8 @@ final class RatingFollowUpHandler {
             boolean inTime = completed && instance.variable("answeredInTime").equals(Optional.of(true));
             Optional<Exclusion> excluded = Stream.of(Exclusion.values())
                     .filter(reason -> completed
-                            && instance.variable("excludedAs").equals(Optional.of(reason.name().toLowerCase(Locale.ROOT))))
+                            && instance.variable("excludedAs")
+                                    .equals(Optional.of(reason.name().toLowerCase(Locale.ROOT))))
                     .findFirst();
             excluded.ifPresent(reason -> ratings.exclude(rated.caseNumber(), reason));
             CaseEventRecorder record = new CaseEventRecorder(connection, file.rootId());

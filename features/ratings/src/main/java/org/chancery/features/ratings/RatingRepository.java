@@ -56,7 +56,8 @@ record RatingRepository(Connection connection) {
     }
 
     Optional<RatedCase> findByFollowUp(String followUp) {
-        return EngineTransaction.of(connection).projection()
+        return EngineTransaction.of(connection)
+                .projection()
                 .queryWithDatabase(source -> Jdbc.query(
                         source,
                         "select CASE_NUMBER_, SERVICE_, GRADE_ from CH_RATING where FOLLOW_UP_ = ?",

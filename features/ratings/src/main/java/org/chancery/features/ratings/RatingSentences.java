@@ -45,8 +45,7 @@ final class RatingSentences {
     }
 
     private static Rating currentRating(ScenarioContext scenario) {
-        return scenario
-                .service(RatingService.class)
+        return scenario.service(RatingService.class)
                 .find(scenario.applicant(), scenario.caseNumber())
                 .orElseThrow(() -> new ScenarioStepException("scenario.not-rated"));
     }

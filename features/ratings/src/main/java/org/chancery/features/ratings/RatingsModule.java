@@ -25,8 +25,7 @@ public final class RatingsModule implements ServiceExtension, CaseExtension, Sce
 
     @Override
     public void register(ModuleContext c) {
-        var followUps = new RatingFollowUpHandler(
-                c.runtime(), c.models(), c.keys(), c.clock());
+        var followUps = new RatingFollowUpHandler(c.runtime(), c.models(), c.keys(), c.clock());
         var ratedCases = new RatedCaseLookup(c.tasks(), c.runtime()::fieldsForReviewer);
         var ratings = new DefaultRatingService(c.transactions(), followUps, ratedCases, c.keys(), c.shard(), c.clock());
         c.services().register(RatingService.class, ratings, CrossShardRatingService.class);

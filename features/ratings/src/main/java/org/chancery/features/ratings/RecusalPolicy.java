@@ -33,8 +33,9 @@ record RecusalPolicy(Connection connection) {
         if (rated.isEmpty()) {
             return true; // every follow-up has a rating, so it was removed
         }
-        List<CaseHistoryReader.Participant> links =
-                EngineTransaction.of(database).history().findParticipants(rated.get().rootId());
+        List<CaseHistoryReader.Participant> links = EngineTransaction.of(database)
+                .history()
+                .findParticipants(rated.get().rootId());
         CaseStore cases = EngineTransaction.of(connection).cases();
         return links.stream()
                 .anyMatch(link -> link.group() == null

@@ -6,7 +6,8 @@ import java.util.ServiceLoader;
 /** Parses FEEL and DMN for the static methods of this package. Only the engine implements and calls it. */
 public interface ExpressionCompiler {
 
-    ExpressionCompiler INSTANCE = ServiceLoader.load(ExpressionCompiler.class, ExpressionCompiler.class.getClassLoader())
+    ExpressionCompiler INSTANCE = ServiceLoader.load(
+                    ExpressionCompiler.class, ExpressionCompiler.class.getClassLoader())
             .findFirst()
             .orElseThrow();
 

@@ -65,7 +65,8 @@ public interface ModuleContext {
      * @param kind names this kind of subject in the records, such as {@code household}
      * @param describer adds to each event what the records may say about the target
      */
-    SubjectErasureWorkflow newErasureWorkflow(String kind, BiConsumer<BusinessTransition, SubjectErasure.Target> describer);
+    SubjectErasureWorkflow newErasureWorkflow(
+            String kind, BiConsumer<BusinessTransition, SubjectErasure.Target> describer);
 
     /** Returns whether the engine only runs scenarios. It then has no witnesses and must start no threads. */
     default boolean isSandbox() {

@@ -48,7 +48,8 @@ public final class PersonalFieldCipher {
     }
 
     /** Decrypts the value together with its salt, so that a third party can verify the commitment. */
-    public static Optional<PersonalField> decryptWithSalt(byte[] key, String caseNumber, String field, byte[] ciphertext) {
+    public static Optional<PersonalField> decryptWithSalt(
+            byte[] key, String caseNumber, String field, byte[] ciphertext) {
         try {
             byte[] plaintext = AesGcm.decrypt(key, associatedData(caseNumber, field), ciphertext);
             String text = new String(plaintext, SALT_BYTES, plaintext.length - SALT_BYTES, StandardCharsets.UTF_8);

@@ -34,7 +34,8 @@ public record PersonalValue(Object value, Set<String> subjects, Set<String> mode
                     .filter(plain -> commitment.equals(JointKey.commitment(
                             Arrays.copyOf(plain, SALT_BYTES), Arrays.copyOfRange(plain, SALT_BYTES, plain.length))))
                     .map(plain -> new String(plain, SALT_BYTES, plain.length - SALT_BYTES, StandardCharsets.UTF_8))
-                    .map(json -> new PersonalValue(CaseValueCodec.read(json), JointKey.readSubjects(ciphertext), Set.of()));
+                    .map(json ->
+                            new PersonalValue(CaseValueCodec.read(json), JointKey.readSubjects(ciphertext), Set.of()));
         }
     }
 
@@ -47,7 +48,10 @@ public record PersonalValue(Object value, Set<String> subjects, Set<String> mode
         byte[] salt = AesGcm.randomBytes(SALT_BYTES);
         int padding = Math.floorMod(-json.getBytes(StandardCharsets.UTF_8).length, PADDED_BYTES);
         byte[] content = (json + " ".repeat(padding)).getBytes(StandardCharsets.UTF_8);
-        byte[] plain = ByteBuffer.allocate(SALT_BYTES + content.length).put(salt).put(content).array();
+        byte[] plain = ByteBuffer.allocate(SALT_BYTES + content.length)
+                .put(salt)
+                .put(content)
+                .array();
         JointKey key = new JointKey(new CaseKeyProvider(keys).requireExisting(subjects));
         return new Encrypted(key.encrypt(ASSOCIATED_DATA, plain), JointKey.commitment(salt, content));
     }

@@ -21,8 +21,7 @@ public interface ScenarioExtension extends EngineModule {
      *
      * @param step executes a line; throws {@link ScenarioStepException} if it fails
      */
-    record Sentence(
-            SentenceWording wording, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step)
+    record Sentence(SentenceWording wording, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step)
             implements SentenceSyntax {
 
         @Override

@@ -59,8 +59,7 @@ public final class SentenceWording {
 
     /** Returns the three templates most similar to an unrecognised line, by shared character pairs. */
     public static List<String> suggestions(String line, Stream<SentenceSyntax> known) {
-        return known
-                .map(SentenceSyntax::wording)
+        return known.map(SentenceSyntax::wording)
                 .flatMap(sentence -> Stream.concat(sentence.english.stream(), sentence.chinese.stream()))
                 .sorted(Comparator.comparingDouble(template -> -similarity(template, line)))
                 .limit(3)

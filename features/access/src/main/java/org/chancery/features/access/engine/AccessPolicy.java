@@ -162,10 +162,7 @@ record AccessPolicy(
                 "field", question.field(),
                 "consent", consent,
                 "emergency", question.emergency());
-        Map<String, Object> row = decision
-                .evaluate(inputs::get, zone, at)
-                .rows()
-                .stream()
+        Map<String, Object> row = decision.evaluate(inputs::get, zone, at).rows().stream()
                 .findFirst()
                 .orElse(Map.of());
         return Boolean.TRUE.equals(row.get("permit"))

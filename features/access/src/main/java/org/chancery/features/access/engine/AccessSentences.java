@@ -67,9 +67,9 @@ final class AccessSentences {
 
     private AccessSentences() {}
 
-    static Sentence sentence(String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese), isAction, step);
+    static Sentence sentence(
+            String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
+        return new Sentence(new SentenceWording(english, chinese), isAction, step);
     }
 
     /** A scenario's people have no accounts, so this creates one that cannot sign in. */
@@ -88,8 +88,7 @@ final class AccessSentences {
 
     private static void request(ScenarioLine line, ScenarioContext scenario, String justification) {
         Set<String> asked = split(line.argument(2));
-        RegisterService.Answer answer = scenario
-                .service(RegisterService.class)
+        RegisterService.Answer answer = scenario.service(RegisterService.class)
                 .request(
                         scenario.actor(line.argument(0)),
                         line.argument(1),
@@ -103,8 +102,7 @@ final class AccessSentences {
 
     /** Continues with the review case, if the read has opened one. */
     private static void requestUrgently(ScenarioLine line, ScenarioContext scenario) {
-        Supplier<List<String>> reviews = () -> scenario
-                .transactions()
+        Supplier<List<String>> reviews = () -> scenario.transactions()
                 .run(connection -> Jdbc.strings(
                         connection, "select NUMBER_ from CH_CASE where SERVICE_ = ?", TrackerService.REVIEW));
         List<String> before = reviews.get();

@@ -30,7 +30,8 @@ record CheckIdentityTask(String identityField) implements TemplateTask {
     @Override
     public void run(Context handlerContext) {
         ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
-        String applicant = EngineTransaction.of(context.connection()).cases()
+        String applicant = EngineTransaction.of(context.connection())
+                .cases()
                 .findByNumber(context.caseNumber())
                 .orElseThrow()
                 .applicant();

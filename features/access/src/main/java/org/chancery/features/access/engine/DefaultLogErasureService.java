@@ -30,7 +30,8 @@ record DefaultLogErasureService(AccessContext context, SubjectErasureWorkflow er
         return erasures.request(
                 actor,
                 legalBasis,
-                connection -> EngineTransaction.of(connection).cases()
+                connection -> EngineTransaction.of(connection)
+                        .cases()
                         .findByNumber(caseNumber)
                         .map(found -> new Target(id.keyId(), found.number(), log.encrypt(KIND, identifier)))
                         .orElseThrow(() -> new NotFound("case", caseNumber)));

@@ -91,9 +91,7 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
     /** Fails if this node lacks one, so that a tracker is never silently incomplete. */
     private List<ShardReader> shards() {
         LocalShard local = context.module().shard();
-        return Stream.concat(
-                        Stream.of(ShardRegistry.MAIN),
-                        context.module().shard().additionalShards().stream())
+        return Stream.concat(Stream.of(ShardRegistry.MAIN), context.module().shard().additionalShards().stream())
                 .distinct()
                 .map(local::replica)
                 .toList();
@@ -210,7 +208,8 @@ record DefaultTrackerService(AccessContext context) implements TrackerService {
 
     @Override
     public Optional<Details> findByCase(Actor actor, String caseNumber) {
-        return context.readMain(connection -> EngineTransaction.of(connection).cases().findByNumber(caseNumber))
+        return context.readMain(
+                        connection -> EngineTransaction.of(connection).cases().findByNumber(caseNumber))
                 .filter(found -> Set.of(OBJECTION, REVIEW).contains(found.service())
                         && !found.applicant().equals(actor.personId()))
                 .filter(found ->

@@ -187,7 +187,8 @@ final class RequestEvaluator {
     }
 
     private boolean hasAccount(String subject) {
-        return subjects.isParticipant(subject) || EngineTransaction.of(connection).cases().isApplicant(subject);
+        return subjects.isParticipant(subject)
+                || EngineTransaction.of(connection).cases().isApplicant(subject);
     }
 
     private TrackerService.Details describe(Outcome outcome, Optional<String> refusal, boolean ownCase) {

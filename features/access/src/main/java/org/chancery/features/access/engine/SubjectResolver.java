@@ -37,7 +37,8 @@ final class SubjectResolver {
         request.caseEntity().ifPresent(caseEntity -> {
             CaseSubjectIds subjects = CaseSubjectIds.of(caseEntity);
             participants.put(caseEntity.applicant(), caseEntity.applicant());
-            EngineTransaction.of(connection).parties()
+            EngineTransaction.of(connection)
+                    .parties()
                     .findJoined(caseEntity.number())
                     .forEach((party, person) -> participants.put(subjects.forSubject(party), person));
             notes = subjects.forSubject(FormField.NOTES);
@@ -50,7 +51,9 @@ final class SubjectResolver {
                     .forms(caseEntity.definitionId())
                     .flatMap(form -> form.fields().stream())
                     .toList();
-            for (var row : EngineTransaction.of(connection).personalFields(context.keys()).findReadable(caseEntity.number())) {
+            for (var row : EngineTransaction.of(connection)
+                    .personalFields(context.keys())
+                    .findReadable(caseEntity.number())) {
                 if (request.register().isEmpty()) {
                     findIdentifier(fields, row.key(), row.value())
                             .ifPresent(number -> identifiers.merge(

@@ -46,7 +46,12 @@ record VaultFileStore(AccessContext context, VaultCipher cipher) {
         for (UUID record : records) {
             String part = ledger.find(record)
                     .map(committed -> ledger.leaf(committed.index()))
-                    .map(leaf -> context.module().parse(leaf).withheld().apply(0).path(PATH).textValue())
+                    .map(leaf -> context.module()
+                            .parse(leaf)
+                            .withheld()
+                            .apply(0)
+                            .path(PATH)
+                            .textValue())
                     .orElseThrow(() -> new EngineException.Failed("the record " + record + " is missing", null));
             file.writeBytes(
                     cipher.decrypt(record.toString(), Base64.getDecoder().decode(part)));

@@ -22,7 +22,9 @@ public record OrderVerifier(CertificationPolicy policy) implements Predicate<Pay
     public boolean test(PaymentOrder order) {
         try {
             FinalityProof proof = JsonCodec.read(order.proof(), FinalityProof.class);
-            return RecordEventReader.INSTANCE.read(proof.leaf(), proof.record().getBytes(StandardCharsets.UTF_8)).stream()
+            return RecordEventReader.INSTANCE
+                    .read(proof.leaf(), proof.record().getBytes(StandardCharsets.UTF_8))
+                    .stream()
                     .anyMatch(event -> describes(event, order) && proof.isValid(policy, event.caseName()));
         } catch (RuntimeException malformed) {
             return false;

@@ -48,15 +48,18 @@ final class AccountSentences {
             action(
                     "the bank is <condition>",
                     "银行状态是 <状况>",
-                    (line, scenario) -> bank(scenario).setCondition(line.enumArgument(0, SimulatedBank.Condition.class))),
+                    (line, scenario) ->
+                            bank(scenario).setCondition(line.enumArgument(0, SimulatedBank.Condition.class))),
             check(
                     "account <account> of <book> holds <amount>",
                     "账户 <账户> 在账簿 <账簿> 中的余额是 <金额>",
-                    (line, scenario) -> assertAmount(line, account(line, scenario).balance())),
+                    (line, scenario) ->
+                            assertAmount(line, account(line, scenario).balance())),
             check(
                     "account <account> of <book> has <amount> reserved",
                     "账户 <账户> 在账簿 <账簿> 中已预留 <金额>",
-                    (line, scenario) -> assertAmount(line, account(line, scenario).reserved())),
+                    (line, scenario) ->
+                            assertAmount(line, account(line, scenario).reserved())),
             check(
                     "account <account> of <book> is frozen",
                     "账户 <账户> 在账簿 <账簿> 中已冻结",
@@ -72,13 +75,11 @@ final class AccountSentences {
     private AccountSentences() {}
 
     private static Sentence action(String english, String chinese, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese), true, step);
+        return new Sentence(new SentenceWording(english, chinese), true, step);
     }
 
     private static Sentence check(String english, String chinese, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese), false, step);
+        return new Sentence(new SentenceWording(english, chinese), false, step);
     }
 
     private static void importTransfer(ScenarioLine line, ScenarioContext scenario) {
@@ -111,15 +112,11 @@ final class AccountSentences {
     }
 
     private static void pay(ScenarioLine line, ScenarioContext scenario) {
-        Payment request =
-                scenario
-                        .service(PaymentService.class)
-                        .list(AUDITOR, scenario.caseNumber())
-                        .stream()
-                        .filter(payment -> payment.kind() == PaymentService.Kind.REQUEST
-                                && payment.element().equals(line.argument(0)))
-                        .max(Comparator.comparing(payment -> payment.state() == PaymentService.State.REQUESTED))
-                        .orElseThrow(() -> scenario.notOpen(line.argument(0)));
+        Payment request = scenario.service(PaymentService.class).list(AUDITOR, scenario.caseNumber()).stream()
+                .filter(payment -> payment.kind() == PaymentService.Kind.REQUEST
+                        && payment.element().equals(line.argument(0)))
+                .max(Comparator.comparing(payment -> payment.state() == PaymentService.State.REQUESTED))
+                .orElseThrow(() -> scenario.notOpen(line.argument(0)));
         bank(scenario)
                 .receive(
                         request.office().number(),
@@ -150,9 +147,7 @@ final class AccountSentences {
             Movement.requireAccount(book, account);
         }
         return books.account(
-                AUDITOR,
-                book.name(),
-                book.isPerCase(account) ? account + ":" + scenario.caseNumber() : account);
+                AUDITOR, book.name(), book.isPerCase(account) ? account + ":" + scenario.caseNumber() : account);
     }
 
     private static void assertAmount(ScenarioLine line, BigDecimal actual) {

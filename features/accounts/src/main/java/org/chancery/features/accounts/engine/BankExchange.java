@@ -120,7 +120,8 @@ final class BankExchange {
                 || context.shard()
                         .disclosures()
                         .disclose(session -> context.transactions()
-                                .run(connection -> EngineTransaction.of(connection).cases().findByNumber(row.caseNumber()))
+                                .run(connection ->
+                                        EngineTransaction.of(connection).cases().findByNumber(row.caseNumber()))
                                 .map(found -> DataRequest.ofCase(
                                         new DataRequest.Reader("", "bank"),
                                         Channel.BANK,
@@ -179,7 +180,8 @@ final class BankExchange {
 
     private Optional<FinalityProof> prove(FinalityProver prover, Row order) {
         return context.transactions().run(connection -> {
-            String root = EngineTransaction.of(connection).cases()
+            String root = EngineTransaction.of(connection)
+                    .cases()
                     .findByNumber(order.caseNumber())
                     .orElseThrow()
                     .rootId();

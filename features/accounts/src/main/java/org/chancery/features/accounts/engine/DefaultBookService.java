@@ -132,13 +132,12 @@ record DefaultBookService(ModuleContext context) implements BookService {
     /** Returns the case's records up to the last one with an event that has this member. */
     static List<Long> findLeavesUntil(
             Connection connection, Ledger ledger, String caseNumber, String member, String value) {
-        return EngineTransaction.of(connection).leaves()
-                .findByCase(caseNumber).reversed().stream()
-                        .dropWhile(leaf -> new ParsedRecord(ledger.leaf(leaf))
-                                .transitions().stream()
-                                        .noneMatch(event -> event.text(member).equals(value)))
-                        .toList()
-                        .reversed();
+        return EngineTransaction.of(connection).leaves().findByCase(caseNumber).reversed().stream()
+                .dropWhile(leaf -> new ParsedRecord(ledger.leaf(leaf))
+                        .transitions().stream()
+                                .noneMatch(event -> event.text(member).equals(value)))
+                .toList()
+                .reversed();
     }
 
     private static Transfer require(TransferRepository transfers, String id) {

@@ -43,7 +43,8 @@ record DefaultPaymentService(ModuleContext context, BankExchange exchange) imple
                     connection,
                     rows.stream()
                             .filter(row -> visible
-                                    && !asksAnotherParty(EngineTransaction.of(connection).parties(), caseEntity, actor, row))
+                                    && !asksAnotherParty(
+                                            EngineTransaction.of(connection).parties(), caseEntity, actor, row))
                             .toList());
         });
     }
@@ -148,8 +149,10 @@ record DefaultPaymentService(ModuleContext context, BankExchange exchange) imple
     }
 
     private static boolean isOwnCase(Connection connection, Actor actor, Row request) {
-        return EngineTransaction.of(connection).parties()
-                .findParticipants(EngineTransaction.of(connection).cases()
+        return EngineTransaction.of(connection)
+                .parties()
+                .findParticipants(EngineTransaction.of(connection)
+                        .cases()
                         .findByNumber(request.caseNumber())
                         .orElseThrow())
                 .contains(actor.personId());

@@ -38,7 +38,8 @@ record StoredParty(BankParty party, String salt) {
         if (subjects.isEmpty()) {
             return JsonCodec.write(this);
         }
-        PersonalValue.Encrypted encrypted = EngineTransaction.encrypt(new PersonalValue(List.of(party.name(), party.number(), salt), subjects, Set.of()));
+        PersonalValue.Encrypted encrypted = EngineTransaction.encrypt(
+                new PersonalValue(List.of(party.name(), party.number(), salt), subjects, Set.of()));
         return encrypted.commitment() + " " + Base64.getEncoder().encodeToString(encrypted.ciphertext());
     }
 
@@ -49,7 +50,8 @@ record StoredParty(BankParty party, String salt) {
         }
         return Optional.of(stored.split(" "))
                 .filter(parts -> parts.length == 2)
-                .flatMap(parts -> new PersonalValue.Encrypted(Base64.getDecoder().decode(parts[1]), parts[0]).decrypt(keys))
+                .flatMap(parts ->
+                        new PersonalValue.Encrypted(Base64.getDecoder().decode(parts[1]), parts[0]).decrypt(keys))
                 .map(decrypted -> (List<?>) decrypted.value())
                 .map(values -> new StoredParty(
                         new BankParty((String) values.get(0), (String) values.get(1)), (String) values.get(2)));

@@ -78,7 +78,8 @@ record AlertEventRecorder(Connection connection, Optional<Actor> actor, String a
             return;
         }
         String number = source.openCase(request);
-        String root = EngineTransaction.of(connection).cases()
+        String root = EngineTransaction.of(connection)
+                .cases()
                 .findByNumber(number)
                 .orElseThrow()
                 .rootId();

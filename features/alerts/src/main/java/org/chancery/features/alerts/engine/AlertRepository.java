@@ -101,7 +101,8 @@ public record AlertRepository(Connection connection) {
                                 row.getLong(4),
                                 row.getLong(5)))
                 .stream()
-                .filter(link -> EngineTransaction.of(connection).cases()
+                .filter(link -> EngineTransaction.of(connection)
+                        .cases()
                         .findSummary(link.caseNumber())
                         .filter(ended -> link.evidenceAt()
                                 <= (link.automatic() ? ended.startedAt().toEpochMilli() : link.linkedAt()))

@@ -232,7 +232,8 @@ final class DefaultAlertService implements AlertService {
         updateActive(operator, id, (recorder, history) -> {
             requireBelowStepLimit(history);
             if (!person.equals(operator.personId())
-                    && EngineTransaction.of(recorder.connection()).findStaff(person)
+                    && EngineTransaction.of(recorder.connection())
+                            .findStaff(person)
                             .filter(member -> history.audience().includes(member.account()))
                             .isEmpty()) {
                 throw new InvalidInput("person", "alert.no-operator", Map.of());

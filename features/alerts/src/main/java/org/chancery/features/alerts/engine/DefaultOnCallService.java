@@ -82,7 +82,8 @@ final class DefaultOnCallService implements OnCallService {
     }
 
     private void validate(Connection connection, Shift shift) {
-        if (EngineTransaction.of(connection).findStaff(shift.person())
+        if (EngineTransaction.of(connection)
+                .findStaff(shift.person())
                 .filter(member -> Audience.CITY.includes(member.account()))
                 .isEmpty()) {
             throw new InvalidInput("person", "on-call.no-operator", Map.of());

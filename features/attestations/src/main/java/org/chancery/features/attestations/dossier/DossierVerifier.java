@@ -109,8 +109,8 @@ public record DossierVerifier(List<X509CertificateHolder> authorities, WitnessPo
                 .filter(name -> name.startsWith(Dossier.RECEIPTS))
                 .toList()) {
             if (receipts.verify(files.get(path)) instanceof ReceiptVerdict.Valid valid) {
-                events.addAll(
-                        RecordEventReader.INSTANCE.read(valid.index(), valid.record().getBytes(StandardCharsets.UTF_8)));
+                events.addAll(RecordEventReader.INSTANCE.read(
+                        valid.index(), valid.record().getBytes(StandardCharsets.UTF_8)));
             } else {
                 findings.add(new Finding(path, Problem.RECEIPT));
             }

@@ -33,7 +33,8 @@ record AttestationContext(ModuleContext module) {
     static Optional<String> findParticipant(Connection connection, CaseEntity caseEntity, String name) {
         return name.equals(SignatureService.APPLICANT)
                 ? Optional.of(caseEntity.applicant())
-                : Optional.ofNullable(EngineTransaction.of(connection).parties()
+                : Optional.ofNullable(EngineTransaction.of(connection)
+                        .parties()
                         .findJoined(caseEntity.number())
                         .get(name));
     }

@@ -49,7 +49,11 @@ final class AttestationSentences {
                     (line, scenario) -> expect(
                             line.argument(2),
                             () -> present(
-                                    scenario, scenario.applicant(), line.argument(0), line.argument(1), line.values()))),
+                                    scenario,
+                                    scenario.applicant(),
+                                    line.argument(0),
+                                    line.argument(1),
+                                    line.values()))),
             action(
                     "<group> presents <type> from <issuer>",
                     "<部门> 出示 <类型> 签发方 <签发方>",
@@ -62,16 +66,13 @@ final class AttestationSentences {
             action(
                     "the applicant signs <document>|the applicant signs <document> and is refused as <reason>",
                     "申请人签署 <文书>|申请人签署 <文书> 因 <原因> 被拒",
-                    (line, scenario) ->
-                            expect(line.argument(1), () -> sign(scenario, scenario.applicant(), line.argument(0), line))),
+                    (line, scenario) -> expect(
+                            line.argument(1), () -> sign(scenario, scenario.applicant(), line.argument(0), line))),
             action(
                     "party <party> signs <document>",
                     "当事人 <当事人> 签署 <文书>",
                     (line, scenario) -> sign(
-                            scenario,
-                            scenario.actor(ScenarioActors.PARTY + line.argument(0)),
-                            line.argument(1),
-                            line)),
+                            scenario, scenario.actor(ScenarioActors.PARTY + line.argument(0)), line.argument(1), line)),
             action(
                     "issuer <issuer> endorses the case|issuer <issuer> endorses the case and is refused as <reason>",
                     "签发方 <签发方> 为办件背书|签发方 <签发方> 为办件背书 因 <原因> 被拒",
@@ -80,8 +81,7 @@ final class AttestationSentences {
     private AttestationSentences() {}
 
     private static Sentence action(String english, String chinese, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese), true, step);
+        return new Sentence(new SentenceWording(english, chinese), true, step);
     }
 
     private static <T> T service(ScenarioContext scenario, Class<T> type) {
@@ -181,9 +181,7 @@ final class AttestationSentences {
     private static void endorse(ScenarioContext scenario, String issuer) {
         EndorsementService endorsements = service(scenario, EndorsementService.class);
         Actor auditor = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
-        EndorsementService.Progress step = endorsements
-                .list(auditor, scenario.caseNumber())
-                .stream()
+        EndorsementService.Progress step = endorsements.list(auditor, scenario.caseNumber()).stream()
                 .findFirst()
                 .orElseThrow(() -> scenario.notOpen(AwaitEndorsementTask.TEMPLATE.name()));
         endorsements.add(Endorsement.sign(

@@ -45,8 +45,10 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
 
     private View view(Connection connection, Actor actor, String caseNumber) {
         context.module().cases().summary(actor, caseNumber);
-        CaseEntity caseEntity =
-                EngineTransaction.of(connection).cases().findByNumber(caseNumber).orElseThrow();
+        CaseEntity caseEntity = EngineTransaction.of(connection)
+                .cases()
+                .findByNumber(caseNumber)
+                .orElseThrow();
         Optional<String> party = caseEntity.applicant().equals(actor.personId())
                 ? Optional.of(APPLICANT)
                 : EngineTransaction.of(connection).parties().findName(caseNumber, actor.personId());
@@ -152,7 +154,8 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
             }
             PreparedDocumentRepository.Details details = view.get(number).details();
             Set<String> subjects = new HashSet<>(details.subjects());
-            subjects.add(EngineTransaction.of(connection).parties()
+            subjects.add(EngineTransaction.of(connection)
+                    .parties()
                     .findSubjectId(view.caseEntity(), actor.personId())
                     .orElseThrow());
             String signer = view.party().orElseThrow();

@@ -101,8 +101,10 @@ record TrustRegisters(LocalShard shard) {
                     case null -> null;
                     case Instant time -> time;
                     case OffsetDateTime time -> time.toInstant();
-                    case LocalDateTime time -> time.atZone(EngineTransaction.zone()).toInstant();
-                    case LocalDate day -> day.atStartOfDay(EngineTransaction.zone()).toInstant();
+                    case LocalDateTime time ->
+                        time.atZone(EngineTransaction.zone()).toInstant();
+                    case LocalDate day ->
+                        day.atStartOfDay(EngineTransaction.zone()).toInstant();
                     default -> Instant.EPOCH; // a register with another type blocks all its signatures
                 });
     }

@@ -88,7 +88,8 @@ record VerifyCredentialTask(
     @Override
     public void run(Context handlerContext) {
         ServiceTaskContext context = ServiceTaskContext.of(handlerContext);
-        CaseEntity caseEntity = EngineTransaction.of(context.connection()).cases()
+        CaseEntity caseEntity = EngineTransaction.of(context.connection())
+                .cases()
                 .findByNumber(context.caseNumber())
                 .orElseThrow();
         Optional<String> person = presenter.equals(USER)
@@ -115,7 +116,8 @@ record VerifyCredentialTask(
         facts.forEach((variable, fact) -> context.setVariable(variable, known.get(fact)));
         claims.forEach((variable, claim) ->
                 context.setVariable(variable, presentation.claims().get(claim)));
-        Set<String> subjects = Set.of(EngineTransaction.of(context.connection()).parties()
+        Set<String> subjects = Set.of(EngineTransaction.of(context.connection())
+                .parties()
                 .findSubjectId(caseEntity, person.get())
                 .orElse(person.get()));
         personalClaims.forEach((variable, claim) -> context.setPersonalVariable(

@@ -70,9 +70,8 @@ record ConnectorTask(
 
     /** Returns the connector as it was deployed with the process, so a release does not change a running case. */
     Connector findConnector(DeployedModels models, String definitionId) {
-        return Connector.parse(models
-                .findFile(definitionId, connector + Connector.SUFFIX)
-                .orElseThrow());
+        return Connector.parse(
+                models.findFile(definitionId, connector + Connector.SUFFIX).orElseThrow());
     }
 
     @Override
@@ -102,7 +101,8 @@ record ConnectorTask(
                             "connector.request",
                             Map.of("name", invalid.problems().getFirst().field())));
         }
-        CaseEntity caseEntity = EngineTransaction.of(context.connection()).cases()
+        CaseEntity caseEntity = EngineTransaction.of(context.connection())
+                .cases()
                 .findByNumber(context.caseNumber())
                 .orElseThrow();
         DataRequest disclosure = DataRequest.ofCase(

@@ -201,7 +201,8 @@ record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAud
                 .distinct()
                 .collect(Collectors.toMap(name -> name, name -> subjects));
         CaseEntity caseEntity = context.transactions()
-                .run(connection -> EngineTransaction.of(connection).cases()
+                .run(connection -> EngineTransaction.of(connection)
+                        .cases()
                         .findByNumber(call.caseNumber())
                         .orElseThrow());
         DataRequest request =

@@ -201,16 +201,20 @@ record DefaultInboundService(ModuleContext context) implements InboundService {
     /** Reaches only a case that the endpoint has opened or that has called it, in a process of the offer's pack. Sets only the variables that their event allows. */
     private boolean deliver(
             Connection connection, String endpoint, Offer offer, String message, Map<String, Object> values) {
-        Optional<CaseRuntime.MessageSubscription> waiting = EngineTransaction.of(connection).cases()
+        Optional<CaseRuntime.MessageSubscription> waiting = EngineTransaction.of(connection)
+                .cases()
                 .findByNumber(CaseValues.toText(values.get(Offer.CASE)))
                 .filter(found -> new ExchangeRepository(connection, endpoint).hasCase(found.number()))
                 .stream()
                 .flatMap(found -> context.runtime().findSubscriptions(found, message).stream())
-                .filter(found -> context.models().findFile(found.definitionId(), offer.name() + Offer.SUFFIX).isPresent())
+                .filter(found -> context.models()
+                        .findFile(found.definitionId(), offer.name() + Offer.SUFFIX)
+                        .isPresent())
                 .findFirst();
         waiting.ifPresent(subscription -> {
             Map<String, Object> variables = new HashMap<>();
-            context.models().process(subscription.definitionId())
+            context.models()
+                    .process(subscription.definitionId())
                     .messaging()
                     .fieldsAt(subscription.element())
                     .forEach(name -> offer.form()

@@ -64,7 +64,8 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
     }
 
     private CatalogueItem describe(Declared declared) {
-        String definition = context.models().findLatestDefinition(declared.process()).orElseThrow();
+        String definition =
+                context.models().findLatestDefinition(declared.process()).orElseThrow();
         if (declared.fileName().endsWith(Offer.SUFFIX)) {
             Offer offer = Offer.parse(declared.file());
             return new CatalogueItem(
@@ -266,7 +267,8 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
     }
 
     private Batch readBatch(String position) {
-        ParsedRecord record = context.parse(context.ledger().leaf(new ExchangeReceipts(context).findLeaf(FeedRepository.recordOf(position))));
+        ParsedRecord record = context.parse(
+                context.ledger().leaf(new ExchangeReceipts(context).findLeaf(FeedRepository.recordOf(position))));
         Request request =
                 JsonCodec.JSON.convertValue(record.withheld().apply(0).get(DefaultInboundService.BATCH), Request.class);
         ParsedTransition event = record.transitions().getFirst();

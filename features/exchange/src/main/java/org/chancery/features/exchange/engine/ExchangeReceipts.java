@@ -50,8 +50,9 @@ record ExchangeReceipts(ModuleContext context) {
         Ledger ledger = context.ledger();
         return context
                 .transactions()
-                .run(connection ->
-                        EngineTransaction.of(connection).leaves().findByCase(row.call().caseNumber()))
+                .run(connection -> EngineTransaction.of(connection)
+                        .leaves()
+                        .findByCase(row.call().caseNumber()))
                 .reversed()
                 .stream()
                 .filter(index -> findEvent(

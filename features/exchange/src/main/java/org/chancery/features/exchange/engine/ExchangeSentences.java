@@ -54,8 +54,7 @@ final class ExchangeSentences {
     private ExchangeSentences() {}
 
     private static Sentence action(String english, String chinese, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese), true, step);
+        return new Sentence(new SentenceWording(english, chinese), true, step);
     }
 
     private static void setAnswer(ScenarioLine line, ScenarioContext scenario) {
@@ -96,8 +95,7 @@ final class ExchangeSentences {
     }
 
     private static String findFile(ScenarioContext scenario, String name, String suffix) {
-        return scenario
-                .transactions()
+        return scenario.transactions()
                 .run(connection -> new CatalogueRepository(connection).find(name + suffix))
                 .orElseThrow(() -> new NotPermitted("exchange.undeclared", Map.of("name", name)))
                 .file();

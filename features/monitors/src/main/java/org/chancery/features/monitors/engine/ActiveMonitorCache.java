@@ -21,7 +21,8 @@ final class ActiveMonitorCache {
     Monitor get(Connection connection, MonitorRepository.Deployed deployed) {
         Map.Entry<String, Monitor> cached = parsed.get(deployed.name());
         if (cached == null || !cached.getKey().equals(deployed.pack())) {
-            ModelFiles pack = models.pack(models.findLatestDefinition(deployed.process()).orElseThrow());
+            ModelFiles pack =
+                    models.pack(models.findLatestDefinition(deployed.process()).orElseThrow());
             if (!pack.texts().containsKey(deployed.name() + Monitor.SUFFIX)) {
                 throw new EngineException.NotCurrent(null);
             }

@@ -100,10 +100,7 @@ record MonitorDecision(CompiledDecision table, String model, Map<String, Row> ro
      * @throws NotPermitted if the table cannot be evaluated
      */
     List<Row> evaluate(Function<String, Object> values, Instant at, ZoneId zone) {
-        return table
-                .evaluate(values, zone, at)
-                .rules()
-                .stream()
+        return table.evaluate(values, zone, at).rules().stream()
                 .map(rows::get)
                 .filter(Objects::nonNull)
                 .toList();

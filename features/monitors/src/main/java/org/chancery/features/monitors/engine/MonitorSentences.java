@@ -51,8 +51,7 @@ final class MonitorSentences {
 
     private static Sentence sentence(
             String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese), isAction, step);
+        return new Sentence(new SentenceWording(english, chinese), isAction, step);
     }
 
     private static void assertAlert(ScenarioLine line, ScenarioContext scenario) {

@@ -38,8 +38,7 @@ final class VotingSentences {
 
     private static Sentence sentence(
             String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese), isAction, step);
+        return new Sentence(new SentenceWording(english, chinese), isAction, step);
     }
 
     private static void vote(ScenarioLine line, ScenarioContext scenario) {
@@ -86,10 +85,7 @@ final class VotingSentences {
     }
 
     private static ElectionSimulator simulator(ScenarioContext scenario) {
-        return new ElectionSimulator(
-                scenario,
-                election(scenario).id(),
-                scenario::actor);
+        return new ElectionSimulator(scenario, election(scenario).id(), scenario::actor);
     }
 
     private static Election election(ScenarioContext scenario) {

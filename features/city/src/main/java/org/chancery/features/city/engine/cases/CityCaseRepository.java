@@ -35,13 +35,17 @@ record CityCaseRepository(Connection connection) {
     }
 
     Optional<String> findNumber(String key) {
-        return EngineTransaction.of(connection).cases().findByIdempotencyKey(hashKey(key)).map(CaseEntity::number);
+        return EngineTransaction.of(connection)
+                .cases()
+                .findByIdempotencyKey(hashKey(key))
+                .map(CaseEntity::number);
     }
 
     /** @param moment empty for now */
     List<CityCase> findOpenAt(Optional<Instant> moment) {
         String order = " order by STARTED_AT_ desc, NUMBER_";
-        List<String> numbers = moment.map(at -> EngineTransaction.of(connection).projection()
+        List<String> numbers = moment.map(at -> EngineTransaction.of(connection)
+                        .projection()
                         .query(projection -> Jdbc.strings(
                                 projection,
                                 "select NUMBER_ from CH_CASE where APPLICANT_ = ? and STARTED_AT_ <= ? and (ENDED_AT_ is null or ENDED_AT_ > ?)"
@@ -59,12 +63,16 @@ record CityCaseRepository(Connection connection) {
     }
 
     private Stream<CaseEntity> summaries(List<String> numbers) {
-        return numbers.stream().flatMap(number -> EngineTransaction.of(connection).cases().findSummary(number).stream());
+        return numbers.stream()
+                .flatMap(number -> EngineTransaction.of(connection).cases().findSummary(number).stream());
     }
 
     private Optional<CityCase> toCityCase(CaseEntity file, Optional<Instant> moment) {
-        List<OpenActivity> activities = EngineTransaction.of(connection).history().findOpenActivities(file, moment);
-        return Optional.ofNullable(EngineTransaction.of(connection).history().findTextVariables(file.rootId())
+        List<OpenActivity> activities =
+                EngineTransaction.of(connection).history().findOpenActivities(file, moment);
+        return Optional.ofNullable(EngineTransaction.of(connection)
+                        .history()
+                        .findTextVariables(file.rootId())
                         .get(CityCaseService.SUBJECT))
                 .map(subject -> new CityCase(
                         file.number(),
@@ -92,14 +100,20 @@ record CityCaseRepository(Connection connection) {
     List<Value> findValueHistory(String number, String variable) {
         return summaries(List.of(number))
                 .filter(CaseEntity::isOpenedByTwin)
-                .flatMap(file -> EngineTransaction.of(connection).history().findValues(file.rootId(), variable).entrySet().stream())
+                .flatMap(file ->
+                        EngineTransaction.of(connection)
+                                .history()
+                                .findValues(file.rootId(), variable)
+                                .entrySet()
+                                .stream())
                 .map(value -> new Value(value.getKey(), value.getValue()))
                 .toList();
     }
 
     /** Returns the effects of the latest ended cases, newest first. */
     List<Effect> findEffects(int limit, Map<String, Optional<Effect>> cache) {
-        List<String> numbers = EngineTransaction.of(connection).projection()
+        List<String> numbers = EngineTransaction.of(connection)
+                .projection()
                 .query(projection -> Jdbc.strings(
                         projection,
                         "select NUMBER_ from CH_CASE where APPLICANT_ = ? and ENDED_AT_ is not null order by ENDED_AT_ desc, NUMBER_ limit ?",
@@ -109,7 +123,8 @@ record CityCaseRepository(Connection connection) {
                 .flatMap(number -> cache
                         .computeIfAbsent(
                                 number,
-                                key -> EngineTransaction.of(connection).cases()
+                                key -> EngineTransaction.of(connection)
+                                        .cases()
                                         .findSummary(key)
                                         .flatMap(this::toEffect))
                         .stream())
@@ -135,7 +150,10 @@ record CityCaseRepository(Connection connection) {
                             ? Optional.of(forecast.doubleValue())
                             : Optional.empty(),
                     file.endedAt().orElseThrow(),
-                    EngineTransaction.of(connection).leaves().findByCase(file.number()).getLast()));
+                    EngineTransaction.of(connection)
+                            .leaves()
+                            .findByCase(file.number())
+                            .getLast()));
         }
         return Optional.empty();
     }

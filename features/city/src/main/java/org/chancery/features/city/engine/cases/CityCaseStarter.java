@@ -40,7 +40,8 @@ final class CityCaseStarter {
         }
         String number = runtime.newCaseNumber(connection, service);
         Actor twin = Actor.TWIN;
-        CaseEntity opened = new CaseEntity(number,
+        CaseEntity opened = new CaseEntity(
+                number,
                 "",
                 service,
                 definitionId,

@@ -34,12 +34,19 @@ public final class DefaultCityCaseService implements CityCaseService {
         this.context = context;
         this.transactions = context.transactions();
         this.starter = new CityCaseStarter(context.runtime(), context.models(), context.clock());
-        this.jobs = new TwinExternalTaskClient(context.runtime(), context.models(), transactions, context.keys(), Actor.TWIN.personId() + "/" + context.config().nodeId(), context.clock());
+        this.jobs = new TwinExternalTaskClient(
+                context.runtime(),
+                context.models(),
+                transactions,
+                context.keys(),
+                Actor.TWIN.personId() + "/" + context.config().nodeId(),
+                context.clock());
     }
 
     @Override
     public DecisionResult evaluateDecision(String decision, Map<String, Object> inputs) {
-        return context.models().evaluateDecision(decision, inputs, context.config().officeClock());
+        return context.models()
+                .evaluateDecision(decision, inputs, context.config().officeClock());
     }
 
     @Override

@@ -21,7 +21,8 @@ record GrantedCaseQuery(Connection connection, DeployedModels models, Map<Object
     private record ClosedCase(String number, String service, String root, String definition, Instant at) {}
 
     List<Grant> findSince(Instant since, Set<String> facts, int limit) {
-        return EngineTransaction.of(connection).projection()
+        return EngineTransaction.of(connection)
+                .projection()
                 .query(projection -> Jdbc.query(
                         projection,
                         "select NUMBER_, SERVICE_, ROOT_ID_, DEFINITION_ID_, ENDED_AT_ from CH_CASE where ENDED_AT_ >= ?"

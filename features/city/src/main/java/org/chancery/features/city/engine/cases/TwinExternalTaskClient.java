@@ -41,7 +41,9 @@ record TwinExternalTaskClient(
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     List<Job> fetchAndLock(Set<String> topics, Duration lockDuration, int limit) {
-        return asTwin(connection -> runtime.fetchAndLock(worker, topics, lockDuration, limit).stream().map(this::toJob).toList());
+        return asTwin(connection -> runtime.fetchAndLock(worker, topics, lockDuration, limit).stream()
+                .map(this::toJob)
+                .toList());
     }
 
     private Job toJob(CaseRuntime.LockedTask task) {
@@ -50,7 +52,13 @@ record TwinExternalTaskClient(
         if (!process.exOfficio()) {
             variables.keySet().retainAll(process.workerInputs().getOrDefault(task.element(), Set.of()));
         }
-        return new Job(task.id(), task.topic(), task.caseNumber(), task.element(), Collections.unmodifiableMap(variables), task.properties());
+        return new Job(
+                task.id(),
+                task.topic(),
+                task.caseNumber(),
+                task.element(),
+                Collections.unmodifiableMap(variables),
+                task.properties());
     }
 
     void complete(Job job, Map<String, Object> results) {
@@ -86,7 +94,8 @@ record TwinExternalTaskClient(
         keys.find(person)
                 .ifPresent(key -> results.forEach((field, value) -> {
                     if (value instanceof CityCaseService.PersonalValue it) {
-                        EngineTransaction.of(connection).personalFields(keys)
+                        EngineTransaction.of(connection)
+                                .personalFields(keys)
                                 .put(job.caseNumber(), field, person, key, it.text());
                     }
                 }));
@@ -97,7 +106,8 @@ record TwinExternalTaskClient(
     }
 
     private static CaseEntity requireCase(Connection connection, Job job) {
-        return EngineTransaction.of(connection).cases()
+        return EngineTransaction.of(connection)
+                .cases()
                 .findByNumber(job.caseNumber())
                 .orElseThrow(() -> new EngineException.NotFound("case", job.caseNumber()));
     }

@@ -35,8 +35,8 @@ public final class DefaultHouseholdService implements HouseholdService {
         this.transactions = context.transactions();
         this.clock = context.clock();
         this.keys = new TenancyKeyStore(transactions, context.keys());
-        this.erasures = context.newErasureWorkflow("household",
-                (event, target) -> describe(event, target.scope(), Integer.parseInt(target.item())));
+        this.erasures = context.newErasureWorkflow(
+                "household", (event, target) -> describe(event, target.scope(), Integer.parseInt(target.item())));
     }
 
     /** Each event commits to both values with its own salts, so records neither reveal a move nor link to a device. */

@@ -25,8 +25,7 @@ final class DefaultEntryErasureService implements EntryErasureService {
 
     DefaultEntryErasureService(ModuleContext context) {
         this.context = context;
-        this.erasures =
-                context.newErasureWorkflow("entry", (event, target) -> event.with("register", target.scope()));
+        this.erasures = context.newErasureWorkflow("entry", (event, target) -> event.with("register", target.scope()));
     }
 
     @Override

@@ -47,7 +47,8 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                         .findByHolder(actor.personId(), Math.max(offset, 0), Math.clamp(limit, 0, 100)).stream()
                                 .map(stored -> new OwnDocument(
                                         stored.caseNumber(),
-                                        EngineTransaction.of(connection).cases()
+                                        EngineTransaction.of(connection)
+                                                .cases()
                                                 .findByNumber(stored.caseNumber())
                                                 .orElseThrow()
                                                 .title(),
@@ -198,7 +199,8 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
     private static boolean isHolder(Connection connection, Actor actor, Stored stored) {
         Optional<String> holder = stored.party().isPresent()
                 ? stored.party().map(EngineTransaction.of(connection).parties().findJoined(stored.caseNumber())::get)
-                : EngineTransaction.of(connection).cases()
+                : EngineTransaction.of(connection)
+                        .cases()
                         .findByNumber(stored.caseNumber())
                         .map(CaseEntity::applicant);
         return holder.equals(Optional.of(actor.personId()));

@@ -289,9 +289,11 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     public String statusExtract(Actor actor, String caseNumber) {
         String status = context.cases().summary(actor, caseNumber).status().name();
         String pseudonym = context.transactions()
-                .run(connection -> EngineTransaction.of(connection).cases()
+                .run(connection -> EngineTransaction.of(connection)
+                        .cases()
                         .findByNumber(caseNumber)
-                        .flatMap(found -> EngineTransaction.of(connection).leaves().pseudonym(found.rootId()))
+                        .flatMap(found ->
+                                EngineTransaction.of(connection).leaves().pseudonym(found.rootId()))
                         .orElseThrow());
         StateMap.Proof proof = awaitProof(
                 StateMap.STATUSES,

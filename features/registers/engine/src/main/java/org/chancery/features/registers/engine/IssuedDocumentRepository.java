@@ -47,7 +47,8 @@ record IssuedDocumentRepository(Connection connection) {
     }
 
     Optional<Stored> find(String code) {
-        EngineTransaction.of(connection).projection()
+        EngineTransaction.of(connection)
+                .projection()
                 .queryWithDatabase(
                         source -> Jdbc.strings(source, "select CASE_ from CH_ISSUED_DOCUMENT where CODE_ = ?", code))
                 .forEach(EngineTransaction.of(connection).cases()::findByNumber);
@@ -65,7 +66,8 @@ record IssuedDocumentRepository(Connection connection) {
     }
 
     List<Stored> findByHolder(String personId, int offset, int limit) {
-        List<Map.Entry<String, String>> casesByCode = EngineTransaction.of(connection).projection()
+        List<Map.Entry<String, String>> casesByCode = EngineTransaction.of(connection)
+                .projection()
                 .query(projection -> Jdbc.query(
                         projection,
                         "select d.CODE_, d.CASE_ from (select NUMBER_, '' as PARTY_ from CH_CASE where APPLICANT_ = ?"
@@ -78,7 +80,8 @@ record IssuedDocumentRepository(Connection connection) {
                         personId,
                         limit,
                         offset));
-        EngineTransaction.of(connection).cases()
+        EngineTransaction.of(connection)
+                .cases()
                 .loadAll(casesByCode.stream().map(Map.Entry::getValue).toList());
         return casesByCode.stream()
                 .flatMap(document -> find(document.getKey()).stream())

@@ -55,10 +55,7 @@ public final class RegisterSentences {
 
     private static Sentence sentence(
             String english, String chinese, boolean isAction, BiConsumer<ScenarioLine, ScenarioContext> step) {
-        return new Sentence(
-                new SentenceWording(english, chinese),
-                isAction,
-                step);
+        return new Sentence(new SentenceWording(english, chinese), isAction, step);
     }
 
     private static void load(ScenarioLine line, EngineServices services) {
@@ -102,7 +99,8 @@ public final class RegisterSentences {
                         .toList());
     }
 
-    private static void assertValue(ScenarioLine line, EngineServices services, Optional<LocalDate> day, int fieldArgument) {
+    private static void assertValue(
+            ScenarioLine line, EngineServices services, Optional<LocalDate> day, int fieldArgument) {
         String field = line.argument(fieldArgument);
         Optional<Object> value = find(line, services, day)
                 .filter(entry -> !entry.closed())

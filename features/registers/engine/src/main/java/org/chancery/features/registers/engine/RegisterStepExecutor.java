@@ -151,7 +151,8 @@ final class RegisterStepExecutor {
         record(context.transitions().newTransition("entry-read").with("register", task.register()));
         new TreeMap<>(task.personalValues()).forEach((variable, field) -> {
             Object value = Optional.ofNullable(stored.get(field))
-                    .map(encrypted -> encrypted.decrypt(mainKeys())
+                    .map(encrypted -> encrypted
+                            .decrypt(mainKeys())
                             .orElseThrow(() -> new EngineException.NotCurrent(null))) // an erased entry is not found
                     .map(PersonalValue::value)
                     .orElse(null);
@@ -169,8 +170,9 @@ final class RegisterStepExecutor {
                         .disclosures()
                         .discloseToStep(
                                 context.connection(),
-                                request.forCase(
-                                        EngineTransaction.of(context.connection()).cases().findByNumber(context.caseNumber())))
+                                request.forCase(EngineTransaction.of(context.connection())
+                                        .cases()
+                                        .findByNumber(context.caseNumber())))
                         .isEmpty();
     }
 
@@ -198,7 +200,8 @@ final class RegisterStepExecutor {
         RegisterDeclaration.DocumentType type =
                 task.document().flatMap(declaration::document).orElseThrow(() -> rejection("register.no-right"));
         task.party()
-                .filter(party -> !EngineTransaction.of(context.connection()).parties()
+                .filter(party -> !EngineTransaction.of(context.connection())
+                        .parties()
                         .findJoined(context.caseNumber())
                         .containsKey(party))
                 .ifPresent(party -> {

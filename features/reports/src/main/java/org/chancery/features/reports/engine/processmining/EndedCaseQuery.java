@@ -24,7 +24,8 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
     long count(Connection connection) {
         List<Object> values = new ArrayList<>();
         String sql = "select count(*)" + fromClause(period.from().toEpochMilli(), values);
-        return EngineTransaction.of(connection).projection()
+        return EngineTransaction.of(connection)
+                .projection()
                 .query(projection -> Jdbc.query(projection, sql, row -> row.getLong(1), values.toArray()))
                 .getFirst();
     }
@@ -36,7 +37,8 @@ record EndedCaseQuery(List<String> definitions, Period period, StatisticsScope s
                 + " and (ENDED_AT_ > ? or NUMBER_ > ?) order by ENDED_AT_, NUMBER_ limit " + size;
         values.addAll(List.of(at, number));
         CaseLeafIndex leaves = EngineTransaction.of(connection).leaves();
-        return EngineTransaction.of(connection).projection()
+        return EngineTransaction.of(connection)
+                .projection()
                 .query(projection -> Jdbc.query(
                         projection,
                         sql,

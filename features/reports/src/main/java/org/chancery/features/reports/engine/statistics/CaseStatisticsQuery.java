@@ -60,7 +60,8 @@ record CaseStatisticsQuery(Connection connection, StatisticsScope scope) {
     List<ClosedCases> countClosed(Period period) {
         List<Object> values = new ArrayList<>(List.of(period.from(), period.until()));
         String sql = CLOSED.formatted(DurationBuckets.bucketOf(MILLIS), MILLIS, scope.caseCondition(values));
-        return StatisticsMerger.mergeClosed(EngineTransaction.of(connection).projection()
+        return StatisticsMerger.mergeClosed(EngineTransaction.of(connection)
+                .projection()
                 .query(projection -> Jdbc.query(projection, sql, CaseStatisticsQuery::mapBucket, values.toArray()))
                 .stream());
     }

@@ -55,7 +55,7 @@ public final class DefaultStatisticsService implements StatisticsService {
 
     @Override
     public List<ClosedCases> closedCases(Actor actor, Period period) {
-        return transactions.run(
-                connection -> new CaseStatisticsQuery(connection, StatisticsScope.of(connection, actor)).countClosed(period));
+        return transactions.run(connection ->
+                new CaseStatisticsQuery(connection, StatisticsScope.of(connection, actor)).countClosed(period));
     }
 }

@@ -19,13 +19,13 @@ import org.chancery.engine.spi.cases.WorkScope;
  */
 public record StatisticsScope(Optional<WorkScope> workScope) {
 
-    
     public static StatisticsScope of(Connection connection, Actor actor) {
         if (actor.hasAnyRole(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR)) {
             return new StatisticsScope(Optional.empty());
         }
         if (actor.hasRole(Role.SUPERVISOR)) {
-            return new StatisticsScope(Optional.of(EngineTransaction.of(connection).workScopeOf(actor)));
+            return new StatisticsScope(
+                    Optional.of(EngineTransaction.of(connection).workScopeOf(actor)));
         }
         throw new EngineException.NotPermitted("statistics.roles", Map.of());
     }

@@ -50,7 +50,8 @@ final class StepStatisticsQuery {
     }
 
     private Map<String, Long> countOverdue(Connection connection, List<ModelStep> steps, Instant now) {
-        String from = EngineTransaction.of(connection).history().stepsSql() + " and END_TIME_ is null and START_TIME_ < ?";
+        String from =
+                EngineTransaction.of(connection).history().stepsSql() + " and END_TIME_ is null and START_TIME_ < ?";
         return EngineTransaction.of(connection).projection().query(projection -> {
             Map<String, Long> counts = new HashMap<>();
             steps.forEach(step -> step.target()
@@ -109,14 +110,15 @@ final class StepStatisticsQuery {
     private List<BucketRow> queryEnded(Connection connection, ModelStep step, Period period) {
         String millis = DurationBuckets.nonNegative("(END_TIME_ - START_TIME_) / 1000");
         long target = step.target().map(Duration::toMillis).orElse(Long.MAX_VALUE);
-        String groups =
-                EngineTransaction.of(connection).history().cancelledSql() + ", " + millis + " > " + target + ", " + DurationBuckets.bucketOf(millis);
+        String groups = EngineTransaction.of(connection).history().cancelledSql() + ", " + millis + " > " + target
+                + ", " + DurationBuckets.bucketOf(millis);
         List<Object> values =
                 new ArrayList<>(List.of(definition, step.id(), micros(period.from()), micros(period.until())));
         String sql = "select " + groups + ", count(*), max(" + millis + ") from "
                 + EngineTransaction.of(connection).history().stepsSql() + " and END_TIME_ >= ? and END_TIME_ < ?"
                 + scope.activityCondition(ROOT, values) + " group by " + groups;
-        return EngineTransaction.of(connection).projection()
+        return EngineTransaction.of(connection)
+                .projection()
                 .query(projection -> Jdbc.query(projection, sql, StepStatisticsQuery::mapRow, values.toArray()));
     }
 
