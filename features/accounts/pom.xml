@@ -18,12 +18,6 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
-      <!-- ISO 20022 messages; Apache-2.0 -->
-      <groupId>com.prowidesoftware</groupId>
-      <artifactId>pw-iso20022</artifactId>
-      <version>SRU2025-10.3.4</version>
-    </dependency>
-    <dependency>
       <!-- The pack property-transfer signs its contract -->
       <groupId>org.chancery</groupId>
       <artifactId>attestations</artifactId>

@@ -1,28 +1,5 @@
 package org.chancery.features.accounts.bank;
 
-import com.prowidesoftware.swift.model.mx.MxCamt05300108;
-import com.prowidesoftware.swift.model.mx.dic.AccountStatement9;
-import com.prowidesoftware.swift.model.mx.dic.ActiveOrHistoricCurrencyAndAmount;
-import com.prowidesoftware.swift.model.mx.dic.BalanceType10Choice;
-import com.prowidesoftware.swift.model.mx.dic.BalanceType13;
-import com.prowidesoftware.swift.model.mx.dic.BankToCustomerStatementV08;
-import com.prowidesoftware.swift.model.mx.dic.BankTransactionCodeStructure4;
-import com.prowidesoftware.swift.model.mx.dic.CashAccount38;
-import com.prowidesoftware.swift.model.mx.dic.CashAccount39;
-import com.prowidesoftware.swift.model.mx.dic.CashBalance8;
-import com.prowidesoftware.swift.model.mx.dic.CreditDebitCode;
-import com.prowidesoftware.swift.model.mx.dic.DateAndDateTime2Choice;
-import com.prowidesoftware.swift.model.mx.dic.EntryDetails9;
-import com.prowidesoftware.swift.model.mx.dic.EntryStatus1Choice;
-import com.prowidesoftware.swift.model.mx.dic.EntryTransaction10;
-import com.prowidesoftware.swift.model.mx.dic.GroupHeader81;
-import com.prowidesoftware.swift.model.mx.dic.Party40Choice;
-import com.prowidesoftware.swift.model.mx.dic.PartyIdentification135;
-import com.prowidesoftware.swift.model.mx.dic.ProprietaryBankTransactionCodeStructure1;
-import com.prowidesoftware.swift.model.mx.dic.RemittanceInformation16;
-import com.prowidesoftware.swift.model.mx.dic.ReportEntry10;
-import com.prowidesoftware.swift.model.mx.dic.TransactionParties6;
-import com.prowidesoftware.swift.model.mx.dic.TransactionReferences6;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -146,57 +123,44 @@ public final class Camt053Codec {
 
     /** Writes a statement as a bank would. A debit's reference is its end-to-end id, and a credit's is the payer's text. */
     public static byte[] write(String id, OffsetDateTime createdAt, BankStatement statement) {
-        AccountStatement9 written = new AccountStatement9()
-                .setId(id)
-                .setAcct(new CashAccount39()
-                        .setId(Pain001Codec.toAccountId(statement.account()))
-                        .setCcy(statement.currency()))
-                .addBal(toBalance("OPBD", statement.opening(), statement.currency(), createdAt.toLocalDate()))
-                .addBal(toBalance("CLBD", statement.closing(), statement.currency(), createdAt.toLocalDate()));
-        statement.entries().forEach(entry -> written.addNtry(toReportEntry(entry, statement.currency())));
-        return MessageWriter.write(new MxCamt05300108()
-                .setBkToCstmrStmt(new BankToCustomerStatementV08()
-                        .setGrpHdr(new GroupHeader81().setMsgId(id).setCreDtTm(createdAt))
-                        .addStmt(written)));
+        MessageWriter message = MessageWriter.create("camt.053.001.08", "BkToCstmrStmt");
+        message.append("GrpHdr").text("MsgId", id).time("CreDtTm", createdAt);
+        MessageWriter written = message.append("Stmt").text("Id", id);
+        written.append("Acct").accountId(statement.account()).text("Ccy", statement.currency());
+        writeBalance(written, "OPBD", statement.opening(), statement.currency(), createdAt.toLocalDate());
+        writeBalance(written, "CLBD", statement.closing(), statement.currency(), createdAt.toLocalDate());
+        statement.entries().forEach(entry -> writeEntry(written, entry, statement.currency()));
+        return message.toBytes();
     }
 
-    private static CashBalance8 toBalance(String type, BigDecimal amount, String currency, LocalDate day) {
-        return new CashBalance8()
-                .setTp(new BalanceType13().setCdOrPrtry(new BalanceType10Choice().setCd(type)))
-                .setAmt(new ActiveOrHistoricCurrencyAndAmount()
-                        .setValue(amount.abs())
-                        .setCcy(currency))
-                .setCdtDbtInd(toSign(amount))
-                .setDt(new DateAndDateTime2Choice().setDt(day));
+    private static void writeBalance(MessageWriter statement, String type, BigDecimal amount, String currency, LocalDate day) {
+        statement.append("Bal")
+                .text("Tp/CdOrPrtry/Cd", type)
+                .amount("Amt", amount.abs(), currency)
+                .text("CdtDbtInd", toSign(amount))
+                .text("Dt/Dt", day.toString());
     }
 
-    private static ReportEntry10 toReportEntry(BankStatement.Entry entry, String currency) {
-        EntryTransaction10 detail = new EntryTransaction10();
-        for (String reference : entry.references()) {
-            if (entry.amount().signum() < 0) {
-                detail.setRefs(new TransactionReferences6().setEndToEndId(reference));
-            } else {
-                detail.setRmtInf(new RemittanceInformation16().addUstrd(reference));
-            }
+    private static void writeEntry(MessageWriter statement, BankStatement.Entry entry, String currency) {
+        MessageWriter detail = statement.append("Ntry")
+                .amount("Amt", entry.amount().abs(), currency)
+                .text("CdtDbtInd", toSign(entry.amount()))
+                .text("Sts/Cd", "BOOK")
+                .text("BookgDt/Dt", entry.day())
+                .text("AcctSvcrRef", entry.bankReference())
+                .text("BkTxCd/Prtry/Cd", "TRF")
+                .append("NtryDtls/TxDtls");
+        boolean debit = entry.amount().signum() < 0;
+        if (debit && !entry.references().isEmpty()) {
+            detail.text("Refs/EndToEndId", entry.references().getLast());
         }
-        entry.debtor()
-                .ifPresent(debtor -> detail.setRltdPties(new TransactionParties6()
-                        .setDbtr(new Party40Choice().setPty(new PartyIdentification135().setNm(debtor.name())))
-                        .setDbtrAcct(new CashAccount38().setId(Pain001Codec.toAccountId(debtor.number())))));
-        return new ReportEntry10()
-                .setAmt(new ActiveOrHistoricCurrencyAndAmount()
-                        .setValue(entry.amount().abs())
-                        .setCcy(currency))
-                .setCdtDbtInd(toSign(entry.amount()))
-                .setSts(new EntryStatus1Choice().setCd("BOOK"))
-                .setBookgDt(new DateAndDateTime2Choice().setDt(LocalDate.parse(entry.day())))
-                .setAcctSvcrRef(entry.bankReference())
-                .setBkTxCd(new BankTransactionCodeStructure4()
-                        .setPrtry(new ProprietaryBankTransactionCodeStructure1().setCd("TRF")))
-                .addNtryDtls(new EntryDetails9().addTxDtls(detail));
+        entry.debtor().ifPresent(debtor -> detail.append("RltdPties").text("Dbtr/Pty/Nm", debtor.name()).append("DbtrAcct").accountId(debtor.number()));
+        if (!debit && !entry.references().isEmpty()) {
+            detail.text("RmtInf/Ustrd", entry.references().getLast());
+        }
     }
 
-    private static CreditDebitCode toSign(BigDecimal amount) {
-        return amount.signum() < 0 ? CreditDebitCode.DBIT : CreditDebitCode.CRDT;
+    private static String toSign(BigDecimal amount) {
+        return amount.signum() < 0 ? "DBIT" : "CRDT";
     }
 }

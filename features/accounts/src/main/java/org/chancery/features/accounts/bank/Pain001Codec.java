@@ -1,31 +1,9 @@
 package org.chancery.features.accounts.bank;
 
-import com.prowidesoftware.swift.model.mx.MxPain00100109;
-import com.prowidesoftware.swift.model.mx.dic.AccountIdentification4Choice;
-import com.prowidesoftware.swift.model.mx.dic.ActiveOrHistoricCurrencyAndAmount;
-import com.prowidesoftware.swift.model.mx.dic.AmountType4Choice;
-import com.prowidesoftware.swift.model.mx.dic.BranchAndFinancialInstitutionIdentification6;
-import com.prowidesoftware.swift.model.mx.dic.CashAccount38;
-import com.prowidesoftware.swift.model.mx.dic.CreditTransferTransaction34;
-import com.prowidesoftware.swift.model.mx.dic.CustomerCreditTransferInitiationV09;
-import com.prowidesoftware.swift.model.mx.dic.DateAndDateTime2Choice;
-import com.prowidesoftware.swift.model.mx.dic.FinancialInstitutionIdentification18;
-import com.prowidesoftware.swift.model.mx.dic.GenericAccountIdentification1;
-import com.prowidesoftware.swift.model.mx.dic.GenericFinancialIdentification1;
-import com.prowidesoftware.swift.model.mx.dic.GroupHeader85;
-import com.prowidesoftware.swift.model.mx.dic.PartyIdentification135;
-import com.prowidesoftware.swift.model.mx.dic.PaymentIdentification6;
-import com.prowidesoftware.swift.model.mx.dic.PaymentInstruction30;
-import com.prowidesoftware.swift.model.mx.dic.PaymentMethod3Code;
-import com.prowidesoftware.swift.model.mx.dic.RemittanceInformation16;
-import com.prowidesoftware.swift.model.mx.dic.SupplementaryData1;
-import com.prowidesoftware.swift.model.mx.dic.SupplementaryDataEnvelope1;
-import jakarta.xml.bind.JAXBElement;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Base64;
-import javax.xml.namespace.QName;
 
 /** Writes and reads a payment order as an ISO 20022 CustomerCreditTransferInitiation, pain.001.001.09. */
 public final class Pain001Codec {
@@ -36,54 +14,31 @@ public final class Pain001Codec {
     private Pain001Codec() {}
 
     public static byte[] write(PaymentOrder order) {
-        CreditTransferTransaction34 transfer = new CreditTransferTransaction34()
-                .setPmtId(new PaymentIdentification6().setEndToEndId(order.id()))
-                .setAmt(new AmountType4Choice()
-                        .setInstdAmt(new ActiveOrHistoricCurrencyAndAmount()
-                                .setValue(order.amount())
-                                .setCcy(order.currency())))
-                .setCdtr(new PartyIdentification135().setNm(order.creditor().name()))
-                .setCdtrAcct(
-                        new CashAccount38().setId(toAccountId(order.creditor().number())))
-                .addSplmtryData(new SupplementaryData1()
-                        .setEnvlp(new SupplementaryDataEnvelope1().setAny(toProofElement(order))));
+        MessageWriter message = MessageWriter.create("pain.001.001.09", "CstmrCdtTrfInitn");
+        message.append("GrpHdr")
+                .text("MsgId", order.id())
+                .time("CreDtTm", order.createdAt())
+                .text("NbOfTxs", "1")
+                .text("CtrlSum", order.amount().toPlainString())
+                .text("InitgPty/Nm", order.debtor().name());
+        MessageWriter payment = message.append("PmtInf")
+                .text("PmtInfId", order.id())
+                .text("PmtMtd", "TRF")
+                .text("ReqdExctnDt/Dt", order.createdAt().toLocalDate().toString())
+                .text("Dbtr/Nm", order.debtor().name());
+        payment.append("DbtrAcct").accountId(order.debtor().number());
+        payment.text("DbtrAgt/FinInstnId/Othr/Id", "NOTPROVIDED");
+        MessageWriter transfer = payment.append("CdtTrfTxInf")
+                .text("PmtId/EndToEndId", order.id())
+                .amount("Amt/InstdAmt", order.amount(), order.currency())
+                .text("Cdtr/Nm", order.creditor().name());
+        transfer.append("CdtrAcct").accountId(order.creditor().number());
         if (!order.purpose().isEmpty()) {
-            transfer.setRmtInf(new RemittanceInformation16().addUstrd(order.purpose()));
+            transfer.text("RmtInf/Ustrd", order.purpose());
         }
-        PartyIdentification135 office =
-                new PartyIdentification135().setNm(order.debtor().name());
-        MxPain00100109 message = new MxPain00100109()
-                .setCstmrCdtTrfInitn(new CustomerCreditTransferInitiationV09()
-                        .setGrpHdr(new GroupHeader85()
-                                .setMsgId(order.id())
-                                .setCreDtTm(order.createdAt())
-                                .setNbOfTxs("1")
-                                .setCtrlSum(order.amount())
-                                .setInitgPty(office))
-                        .addPmtInf(new PaymentInstruction30()
-                                .setPmtInfId(order.id())
-                                .setPmtMtd(PaymentMethod3Code.TRF)
-                                .setReqdExctnDt(new DateAndDateTime2Choice()
-                                        .setDt(order.createdAt().toLocalDate()))
-                                .setDbtr(office)
-                                .setDbtrAcct(new CashAccount38()
-                                        .setId(toAccountId(order.debtor().number())))
-                                .setDbtrAgt(new BranchAndFinancialInstitutionIdentification6()
-                                        .setFinInstnId(new FinancialInstitutionIdentification18()
-                                                .setOthr(new GenericFinancialIdentification1().setId("NOTPROVIDED"))))
-                                .addCdtTrfTxInf(transfer)));
-        return MessageWriter.write(message);
-    }
-
-    static AccountIdentification4Choice toAccountId(String number) {
-        return number.matches("[A-Z]{2}\\d{2}[A-Za-z0-9]{11,30}")
-                ? new AccountIdentification4Choice().setIBAN(number)
-                : new AccountIdentification4Choice().setOthr(new GenericAccountIdentification1().setId(number));
-    }
-
-    private static JAXBElement<String> toProofElement(PaymentOrder order) {
         String proof = Base64.getEncoder().encodeToString(order.proof().getBytes(StandardCharsets.UTF_8));
-        return new JAXBElement<>(new QName(NAMESPACE, "FinalityProof"), String.class, order.salt() + "." + proof);
+        transfer.append("SplmtryData/Envlp").append(NAMESPACE, "FinalityProof").element().setTextContent(order.salt() + "." + proof);
+        return message.toBytes();
     }
 
     /** Reads a file with exactly one transfer. */
