@@ -54,6 +54,9 @@ class DistributionIT {
                 .contains("CycloneDX", "pkg:maven/org.apache.ratis/ratis-server@")
                 .doesNotContain("pkg:maven/org.junit");
         assertThat(directory.resolve("bin/chancery.cmd")).exists();
+        assertThat(directory.resolve("lib/dependencies"))
+                .as("the class path of every node")
+                .isDirectoryNotContaining("regex:.*/(js-language|truffle-api|polyglot)-.*");
         chancery = Files.createSymbolicLink(directory.resolve("link"), Path.of("bin/chancery"));
         Path verifier = find("chancery-verifier-*.jar");
         assertThat(Files.size(verifier)).isLessThan(1_000_000);
@@ -125,6 +128,7 @@ class DistributionIT {
                     .until(() -> !node.isAlive() || Files.readString(log).contains("Ctrl-C"));
             assertThat(Files.readString(log)).contains("Chancery is ready").doesNotContain("sun.misc.Unsafe");
             assertThat(get(port, "/login")).contains("<html");
+            assertThat(get(port, "/credentials/keys")).as("computed by GraalJS").contains("BLS12381G2");
             return get(port, "/api/receipts/0");
         } finally {
             node.destroyForcibly().waitFor();

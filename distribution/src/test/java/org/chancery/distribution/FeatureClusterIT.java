@@ -24,7 +24,6 @@ import org.springframework.util.FileSystemUtils;
 class FeatureClusterIT {
 
     private static final String PROPOSALS = "/api/nodes/proposals";
-    private static final String ELECTIONS = "/transparency/elections";
     private static final Map<String, List<String>> ENABLE_VOTING = Map.of("changes", List.of("enable voting"));
 
     @Test
@@ -50,7 +49,7 @@ class FeatureClusterIT {
 
             two.launch("all").awaitReady();
             assertThat(one.get("auditor", "/api/books").body()).contains("nodes.not-enabled");
-            assertThat(one.get("auditor", ELECTIONS).statusCode()).isNotEqualTo(200);
+            assertThat(one.showsElections()).isFalse();
             assertThat(one.get("auditor", "/transparency").body()).contains("registers").doesNotContain("elections");
             one.registerCompany(); // access and ratings would write rows, which the gate rejects
             assertThat(one.post("admin", PROPOSALS, Map.of("changes", List.of("enable monitors"))).body())
@@ -61,7 +60,7 @@ class FeatureClusterIT {
             FeatureNodeProcess.await()
                     .untilAsserted(() -> FeatureNodeProcess.succeed(three.post("admin2", confirmation, ENABLE_VOTING)));
             for (FeatureNodeProcess node : List.of(one, two, three)) {
-                FeatureNodeProcess.await().until(() -> node.get("auditor", ELECTIONS).statusCode() == 200);
+                FeatureNodeProcess.await().until(node::showsElections);
             }
             assertThat(one.get("auditor", "/transparency").body()).contains("elections");
 

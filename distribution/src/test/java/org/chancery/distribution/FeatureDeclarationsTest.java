@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +19,10 @@ import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.PackManifest;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
-import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateExtension;
+import org.chancery.features.attestations.PresentationService;
 import org.chancery.processes.ShippedPacks;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class FeatureDeclarationsTest {
 
     private static final List<EngineModule> FEATURES = EngineModules.installedFeatures();
+    private static final Pattern LOOKUP = Pattern.compile("\"lookup\": *\"(.*?)\"");
 
     @Test
     void unknownFeatureAndMissingRequirementAreRefused() {
@@ -42,19 +44,21 @@ class FeatureDeclarationsTest {
 
     @Test
     void featuresRequireAllFeaturesWhoseCodeTheyUse() throws IOException {
-        Set<String> undeclared = new TreeSet<>();
+        Set<EngineModule> checked = new HashSet<>();
         for (Path file : MainSources.files("java", ".java")) {
             for (EngineModule user : FEATURES) {
                 if (file.toString().contains("/" + user.packageName().replace('.', '/') + "/")) {
                     String source = Files.readString(file);
-                    FEATURES.stream()
-                            .filter(used -> used != user && !user.requiredFeatures().contains(used.id()))
-                            .filter(used -> source.contains("import " + used.packageName() + "."))
-                            .forEach(used -> undeclared.add(user.id() + " uses " + used.id()));
+                    assertThat(FEATURES)
+                            .as("the features that %s uses", file.getFileName())
+                            .filteredOn(used -> used != user && source.contains("import " + used.packageName() + "."))
+                            .map(EngineModule::id)
+                            .isSubsetOf(user.requiredFeatures());
+                    checked.add(user);
                 }
             }
         }
-        assertThat(undeclared).isEmpty();
+        assertThat(checked).containsAll(FEATURES);
     }
 
     @Test
@@ -85,7 +89,10 @@ class FeatureDeclarationsTest {
                 : List.of();
         return file -> switch (file.getKey().substring(file.getKey().lastIndexOf('.'))) {
             case ".bpmn" -> templates.stream().anyMatch(used -> file.getValue().contains("${" + used.name() + "}"));
-            case ".form" -> feature instanceof LookupExtension && file.getValue().contains("\"lookup\":");
+            case ".form" -> LOOKUP.matcher(file.getValue())
+                    .results()
+                    .map(lookup -> lookup.group(1).startsWith(PresentationService.LOOKUP) ? "attestations" : "registers")
+                    .anyMatch(feature.id()::equals);
             case ModelFiles.SCENARIO ->
                 file.getValue()
                         .lines()

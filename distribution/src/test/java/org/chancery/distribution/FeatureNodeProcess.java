@@ -128,6 +128,12 @@ public final class FeatureNodeProcess implements AutoCloseable {
         await().until(this::hasCompany);
     }
 
+    /** Without that page, Vaadin answers with its start page. */
+    boolean showsElections() {
+        HttpResponse<String> page = get("auditor", "/transparency/elections");
+        return page.statusCode() == 200 && page.body().contains("<h1");
+    }
+
     boolean hasCompany() {
         return get("registrar", "/api/registers/companies/entries").body().contains("云杉");
     }

@@ -28,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A single node starts with one feature and gets another later (ADR 0064). */
 class OptionalFeaturesIT {
 
-    private static final String ELECTIONS = "/transparency/elections";
-
     @TempDir
     private Path directory;
 
@@ -62,7 +60,7 @@ class OptionalFeaturesIT {
     private void enableVotingLater(FeatureNodeProcess node, EngineConfig.Database database) throws Exception {
         node.launch("registers").awaitReady();
         node.registerCompany();
-        assertThat(node.get("auditor", ELECTIONS).statusCode()).isEqualTo(404);
+        assertThat(node.showsElections()).isFalse();
         assertThat(processes(node)).contains("est").doesNotContain("e-voting", "evl");
         assertThat(node.loadedClasses())
                 .as("routes, controllers and beans")
@@ -82,7 +80,7 @@ class OptionalFeaturesIT {
         node.launch("registers,voting").awaitReady();
         assertThat(node.output()).contains("The feature voting is enabled").doesNotContain("rebuilt", "Rebuilding");
         assertThat(node.hasCompany()).isTrue();
-        assertThat(node.get("auditor", ELECTIONS).statusCode()).isEqualTo(200);
+        assertThat(node.showsElections()).isTrue();
         assertThat(processes(node)).contains("e-voting");
         assertThat(node.audit("registers,voting")).as(node.output()).isZero();
 

@@ -59,7 +59,7 @@ public final class MainSources {
         List<Path> modules = new ArrayList<>(List.of(parent));
         Matcher child = MODULE.matcher(Files.readString(parent.resolve("pom.xml")));
         while (child.find()) {
-            if (!parent.endsWith("features") || isShipped(child.group(1).split("/")[0])) {
+            if (!relativePath(parent).equals("features") || isShipped(child.group(1).split("/")[0])) {
                 modules.addAll(modules(parent.resolve(child.group(1))));
             }
         }
