@@ -43,9 +43,9 @@ class FeatureClusterIT {
             three.launch("all").awaitReady();
             one.launch("all").awaitReady();
 
-            FeatureNodeProcess.await()
-                    .untilAsserted(() -> assertThat(one.post("admin", PROPOSALS, ENABLE_VOTING).body())
-                            .contains("nodes.feature-missing", "do not answer: voter-2."));
+            HttpResponse<String> early = FeatureNodeProcess.await() // until the restart's election is over
+                    .until(() -> one.post("admin", PROPOSALS, ENABLE_VOTING), answer -> answer.statusCode() < 500);
+            assertThat(early.body()).contains("nodes.feature-missing", "do not answer: voter-2.");
 
             two.launch("all").awaitReady();
             assertThat(one.get("auditor", "/api/books").body()).contains("nodes.not-enabled");
