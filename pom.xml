@@ -60,6 +60,8 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <springdoc.version>3.1.0</springdoc.version>
+    <errorprone.version>2.50.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
@@ -459,6 +461,38 @@
         <test.tags>!benchmark</test.tags>
         <test.postgres.tags>database</test.postgres.tags>
       </properties>
+    </profile>
+    <profile>
+      <!-- Checks the packages that are @NullMarked. It is slow, so only .ci/nullness uses it. -->
+      <id>nullness</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Page faults are expensive, especially in a virtual machine. -->

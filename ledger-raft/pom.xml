@@ -13,6 +13,11 @@
 
   <dependencies>
     <dependency>
+      <!-- Nullness annotations; Apache-2.0 -->
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
     </dependency>

@@ -23,6 +23,7 @@ import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.ReceiptVerifier;
 import org.chancery.ledger.verify.StrictJson;
 import org.chancery.ledger.verify.TransitionParser;
+import org.jspecify.annotations.Nullable;
 
 /** Verifies an extract as {@code docs/reference/extracts.md} specifies it. Immutable and thread-safe. */
 record ExtractVerifier(ReceiptVerifier receipts) {
@@ -41,7 +42,7 @@ record ExtractVerifier(ReceiptVerifier receipts) {
     private static final Pattern ENTRY_VALUE = Pattern.compile("([1-9][0-9]{0,17}) (active|closed) (\\S+)");
     private static final Pattern STATUS_VALUE = Pattern.compile("([A-Z_]+) (0|[1-9][0-9]{0,17}) (\\S+)");
 
-    private record Claim(String register, String key, Optional<String> document, Object proof) {}
+    private record Claim(String register, String key, Optional<String> document, @Nullable Object proof) {}
 
     static boolean hasHeader(byte[] file) {
         return Arrays.equals(file, 0, Math.min(file.length, HEADER.length), HEADER, 0, HEADER.length);
@@ -107,7 +108,7 @@ record ExtractVerifier(ReceiptVerifier receipts) {
         }
     }
 
-    private static Optional<String> prove(Hash root, String register, String key, Object proof)
+    private static Optional<String> prove(Hash root, String register, String key, @Nullable Object proof)
             throws Ics23ProofVerifier.InvalidProofException {
         String keyHash = Sha256.base64Url(register + "\0" + key);
         return new Ics23ProofVerifier(root)

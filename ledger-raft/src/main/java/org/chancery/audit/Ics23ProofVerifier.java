@@ -10,6 +10,7 @@ import java.util.Set;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.verify.CanonicalParser;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies an ICS-23 {@code CommitmentProof} under {@code TendermintSpec}, for 32-byte keys. It is stricter than the
@@ -62,7 +63,7 @@ final class Ics23ProofVerifier {
      *
      * @param json the proof in the JSON mapping of Protocol Buffers, with all default values written out
      */
-    Optional<byte[]> verify(Hash key, Object json) throws InvalidProofException {
+    Optional<byte[]> verify(Hash key, @Nullable Object json) throws InvalidProofException {
         Map<?, ?> proof = object(json, "exist", "nonexist");
         require(proof.size() == 1);
         if (proof.containsKey("exist")) {
@@ -130,7 +131,7 @@ final class Ics23ProofVerifier {
         return digest.digest();
     }
 
-    private static Map<?, ?> object(Object json, String... allowedMembers) throws InvalidProofException {
+    private static Map<?, ?> object(@Nullable Object json, String... allowedMembers) throws InvalidProofException {
         if (json instanceof Map<?, ?> members && Set.of(allowedMembers).containsAll(members.keySet())) {
             return members;
         }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -228,7 +229,7 @@ public final class SlaClockVerifier {
         if (justPaused) {
             justPaused = false;
             Pause pause = pauses.getLast();
-            Instant latest = days.end(pause.from(), clockTerms.pauseReasons().get(pause.reason()), List.of());
+            Instant latest = days.end(pause.from(), Objects.requireNonNull(clockTerms.pauseReasons().get(pause.reason())), List.of());
             if (paused) {
                 checkDate(pause.until(), latest);
             }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.chancery.ledger.verify.CanonicalParser;
 import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.StrictJson;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether other proven records or status extracts supersede the status in a receipt. A receipt alone cannot prove that nothing
@@ -132,7 +133,7 @@ final class StatusRevocationChecker {
     }
 
     /** A multi-case record names the case in each transition instead. */
-    private static Object subject(Map<?, ?> transition, Map<String, Object> record) {
+    private static @Nullable Object subject(Map<?, ?> transition, Map<String, Object> record) {
         return transition.containsKey(CASE) ? transition.get(CASE) : record.get(CASE);
     }
 }

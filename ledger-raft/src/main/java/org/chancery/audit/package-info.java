@@ -4,4 +4,7 @@
  *
  * <p>It needs only the JDK and the ledger's verifier. Nothing in {@code org.chancery.ledger} depends on it.
  */
+@NullMarked
 package org.chancery.audit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,12 @@
 package org.chancery.ledger;
 
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** A ledger error. Each subclass states what happened, whether anything changed and what the caller can do. */
 public abstract sealed class LedgerException extends RuntimeException {
 
-    private LedgerException(String message, Throwable cause) {
+    private LedgerException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
@@ -33,7 +34,7 @@ public abstract sealed class LedgerException extends RuntimeException {
     public static final class UnknownOutcome extends LedgerException {
         private final UUID recordId;
 
-        public UnknownOutcome(UUID recordId, Throwable cause) {
+        public UnknownOutcome(UUID recordId, @Nullable Throwable cause) {
             super("Outcome of record " + recordId + " is not known yet: look it up by this id before retrying", cause);
             this.recordId = recordId;
         }
@@ -75,7 +76,7 @@ public abstract sealed class LedgerException extends RuntimeException {
 
     /** A private part cannot be decrypted: it was altered, or this node lacks the key. */
     public static final class Unreadable extends LedgerException {
-        public Unreadable(String description, Throwable cause) {
+        public Unreadable(String description, @Nullable Throwable cause) {
             super(description, cause);
         }
     }
@@ -86,7 +87,7 @@ public abstract sealed class LedgerException extends RuntimeException {
             super(description, null);
         }
 
-        public Unavailable(String description, Throwable cause) {
+        public Unavailable(String description, @Nullable Throwable cause) {
             super(description, cause);
         }
     }

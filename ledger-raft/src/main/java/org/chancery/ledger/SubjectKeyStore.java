@@ -3,6 +3,7 @@ package org.chancery.ledger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -20,7 +21,7 @@ public interface SubjectKeyStore {
 
     /** Returns the subject's 256-bit key, creating it on first use. Fails if the key was erased. */
     default byte[] create(String subjectId) {
-        return createAll(List.of(subjectId)).get(subjectId);
+        return Objects.requireNonNull(createAll(List.of(subjectId)).get(subjectId));
     }
 
     /**

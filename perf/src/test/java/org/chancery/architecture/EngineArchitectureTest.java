@@ -69,7 +69,7 @@ class EngineArchitectureTest extends ArchitectureRules {
             .resideInAPackage("org.chancery.engine.conformance..")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
-                            "java..",
+                            "java..", "org.jspecify..",
                             "org.chancery.engine.conformance..",
                             "org.chancery.audit",
                             "org.chancery.engine.api.value",

@@ -24,7 +24,7 @@ class LedgerArchitectureTest extends ArchitectureRules {
             .resideInAPackage("org.chancery.ledger.verify..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "javax.crypto..", "org.chancery.ledger.verify..", "org.chancery.ledger");
+            .resideInAnyPackage("java..", "org.jspecify..", "javax.crypto..", "org.chancery.ledger.verify..", "org.chancery.ledger");
 
     static final ArchRule standaloneVerifierDependsOnlyOnJdk = classes()
             .that()
@@ -34,7 +34,7 @@ class LedgerArchitectureTest extends ArchitectureRules {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "java..",
+                    "java..", "org.jspecify..",
                     "javax.xml.stream..",
                     "org.chancery.audit",
                     "org.chancery.audit.attestation..",
@@ -61,7 +61,7 @@ class LedgerArchitectureTest extends ArchitectureRules {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "java..",
+                    "java..", "org.jspecify..",
                     "javax.crypto..",
                     "javax.security..",
                     "org.bouncycastle..",
@@ -74,7 +74,7 @@ class LedgerArchitectureTest extends ArchitectureRules {
             .resideInAPackage("org.chancery.ledger")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "javax.crypto..", "org.slf4j..", "org.chancery.ledger..");
+            .resideInAnyPackage("java..", "org.jspecify..", "javax.crypto..", "org.slf4j..", "org.chancery.ledger..");
 
     static final ArchRule ledgerDependsOnNoOtherModule = noClasses()
             .should()

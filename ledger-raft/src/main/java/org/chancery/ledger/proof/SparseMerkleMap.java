@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.chancery.ledger.Hash;
@@ -197,7 +198,7 @@ public final class SparseMerkleMap {
                 "prehashValue", "SHA256",
                 "length", "VAR_PROTO",
                 "prefix", base64(new byte[] {LEAF_PREFIX}));
-        byte[] value = page(name).entries.get(key).getBytes(StandardCharsets.UTF_8);
+        byte[] value = Objects.requireNonNull(page(name).entries.get(key)).getBytes(StandardCharsets.UTF_8);
         return Map.of("key", base64(key), "value", base64(value), "leaf", leaf, "path", List.copyOf(path.reversed()));
     }
 

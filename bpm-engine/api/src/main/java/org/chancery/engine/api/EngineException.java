@@ -3,6 +3,7 @@ package org.chancery.engine.api;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An error reported by the engine. Unless it is {@link UnknownOutcome}, nothing was changed. The UI shows the message
@@ -13,11 +14,11 @@ public abstract sealed class EngineException extends RuntimeException {
     private final String code;
     private final transient Map<String, Object> details;
 
-    private EngineException(String code, Map<String, Object> details, Throwable cause) {
+    private EngineException(String code, Map<String, Object> details, @Nullable Throwable cause) {
         this(code, details, code + (details.isEmpty() ? "" : " " + details), cause);
     }
 
-    private EngineException(String code, Map<String, Object> details, String message, Throwable cause) {
+    private EngineException(String code, Map<String, Object> details, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.code = code;
         this.details = Map.copyOf(details);
@@ -42,7 +43,7 @@ public abstract sealed class EngineException extends RuntimeException {
 
     /** No majority of the ledger's voters is reachable. Nothing was changed; retry later. */
     public static final class NoQuorum extends EngineException {
-        public NoQuorum(Throwable cause) {
+        public NoQuorum(@Nullable Throwable cause) {
             super("no-quorum", Map.of(), cause);
         }
     }
@@ -52,11 +53,11 @@ public abstract sealed class EngineException extends RuntimeException {
 
         private static final String NO_DATABASE = "no-database";
 
-        public NotCurrent(Throwable cause) {
+        public NotCurrent(@Nullable Throwable cause) {
             this("not-current", cause);
         }
 
-        private NotCurrent(String code, Throwable cause) {
+        private NotCurrent(String code, @Nullable Throwable cause) {
             super(code, Map.of(), cause);
         }
 
@@ -64,7 +65,7 @@ public abstract sealed class EngineException extends RuntimeException {
          * This node's database is unreachable. The last request may have taken effect before the failure, so check the
          * state before retrying.
          */
-        public static NotCurrent noDatabase(Throwable cause) {
+        public static NotCurrent noDatabase(@Nullable Throwable cause) {
             return new NotCurrent(NO_DATABASE, cause);
         }
 
@@ -76,7 +77,7 @@ public abstract sealed class EngineException extends RuntimeException {
 
     /** The disk is nearly full. Nothing was changed; writes resume automatically once space is available. */
     public static final class DiskFull extends EngineException {
-        public DiskFull(Throwable cause) {
+        public DiskFull(@Nullable Throwable cause) {
             super("disk-full", Map.of(), cause);
         }
     }
@@ -85,14 +86,14 @@ public abstract sealed class EngineException extends RuntimeException {
      * This node's database has diverged from the ledger, so it rejects writes. Nothing was changed; use another node.
      */
     public static final class Diverged extends EngineException {
-        public Diverged(Throwable cause) {
+        public Diverged(@Nullable Throwable cause) {
             super("diverged", Map.of(), cause);
         }
     }
 
     /** The command may or may not have taken effect. Check the case before retrying. */
     public static final class UnknownOutcome extends EngineException {
-        public UnknownOutcome(UUID recordId, Throwable cause) {
+        public UnknownOutcome(UUID recordId, @Nullable Throwable cause) {
             super("unknown-outcome", Map.of("record", RecordId.format(recordId)), cause);
         }
     }
@@ -177,16 +178,16 @@ public abstract sealed class EngineException extends RuntimeException {
     public static final class Failed extends EngineException {
 
         /** @param what for the log: the failed operation and the underlying error message */
-        public Failed(String what, Throwable cause) {
+        public Failed(String what, @Nullable Throwable cause) {
             super("failed", Map.of(), "failed: " + what, cause);
         }
 
-        private Failed(Throwable cause, String code) {
+        private Failed(@Nullable Throwable cause, String code) {
             super(code, Map.of(), cause);
         }
 
         /** An automated step failed. The exception and its location are only logged. */
-        public static Failed ofServiceTask(Throwable cause) {
+        public static Failed ofServiceTask(@Nullable Throwable cause) {
             return new Failed(cause, "service-task-failed");
         }
     }

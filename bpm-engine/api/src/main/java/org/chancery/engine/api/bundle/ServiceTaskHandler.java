@@ -6,6 +6,7 @@ import java.util.Set;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.api.sla.SlaPolicy;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A handler that a model calls by name. It runs in the engine's transaction on the leader only, and its effects are
@@ -63,7 +64,7 @@ public interface ServiceTaskHandler {
         Optional<Object> variable(String name);
 
         /** Sets a non-personal variable to any value that {@code docs/reference/values.md} lists. */
-        void setVariable(String name, Object value);
+        void setVariable(String name, @Nullable Object value);
 
         /**
          * Returns the plaintext of a personal field, unless it is missing or erased. Never store it in a variable.

@@ -1,2 +1,5 @@
 /** Cases as their applicants, parties and auditors see them. */
+@NullMarked
 package org.chancery.engine.api.cases;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** Named daemon threads. */
+@NullMarked
 package org.chancery.engine.api.concurrent;
+
+import org.jspecify.annotations.NullMarked;

@@ -14,6 +14,7 @@ import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
 import org.chancery.engine.api.RouteById;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages a case's form drafts, documents, comments and internal status (ADR 0032).
@@ -148,7 +149,7 @@ public interface DocumentService {
     void setInternalStatus(Actor actor, @RouteByCase String caseNumber, InternalStatus status);
 
     /** @param values JSON values by field key; null for a field that was emptied */
-    record Draft(Map<String, Object> values, Instant savedAt) {}
+    record Draft(Map<String, @Nullable Object> values, Instant savedAt) {}
 
     /**
      * @param documents oldest first

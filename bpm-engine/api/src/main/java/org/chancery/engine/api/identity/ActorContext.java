@@ -3,6 +3,7 @@ package org.chancery.engine.api.identity;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.chancery.engine.api.Actor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the actor of the current thread. Every entry point into the engine calls {@link #runAs}; task authorisation and
@@ -10,11 +11,11 @@ import org.chancery.engine.api.Actor;
  */
 public final class ActorContext {
 
-    private static final ThreadLocal<Actor> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Actor> CURRENT = new ThreadLocal<>();
 
     private ActorContext() {}
 
-    public static <T> T runAs(Actor actor, Supplier<T> action) {
+    public static <T extends @Nullable Object> T runAs(@Nullable Actor actor, Supplier<T> action) {
         Actor previous = CURRENT.get();
         CURRENT.set(actor);
         try {
@@ -40,7 +41,7 @@ public final class ActorContext {
     }
 
     /** Runs an action whose records name no actor, although it serves a user's request. */
-    public static <T> T runAsEngine(Supplier<T> action) {
+    public static <T extends @Nullable Object> T runAsEngine(Supplier<T> action) {
         return runAs(null, action);
     }
 }

@@ -3,6 +3,7 @@ package org.chancery.engine.api.identity;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The preassigned id of the command running on this thread. The command's first record carries it, so a caller that
@@ -21,7 +22,7 @@ public final class CommandIdContext {
     }
 
     /** Runs a command with an unused id. May be nested in another command. */
-    public static <T> T runWith(UUID id, Supplier<T> command) {
+    public static <T extends @Nullable Object> T runWith(UUID id, Supplier<T> command) {
         if (next().filter(id::equals).isPresent()) {
             return command.get();
         }

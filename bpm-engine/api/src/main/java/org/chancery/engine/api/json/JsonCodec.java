@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import org.chancery.engine.api.EngineException;
 import org.chancery.ledger.Leaf;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes JSON that the engine itself has produced. Such JSON is expected to be valid, so a failure is an
@@ -60,11 +62,11 @@ public final class JsonCodec {
         }
     }
 
-    public static String write(Object value) {
+    public static String write(@Nullable Object value) {
         try {
             return JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new EngineException.Failed("cannot write " + value.getClass().getSimpleName() + " as JSON", e);
+            throw new EngineException.Failed("cannot write " + Objects.requireNonNull(value).getClass().getSimpleName() + " as JSON", e);
         }
     }
 

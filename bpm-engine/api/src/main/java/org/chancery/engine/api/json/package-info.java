@@ -1,2 +1,5 @@
 /** The engine's shared JSON mapper. */
+@NullMarked
 package org.chancery.engine.api.json;
+
+import org.jspecify.annotations.NullMarked;

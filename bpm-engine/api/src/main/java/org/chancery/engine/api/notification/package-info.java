@@ -1,2 +1,5 @@
 /** Notifications and the channels that deliver them. */
+@NullMarked
 package org.chancery.engine.api.notification;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** User tasks and inboxes. */
+@NullMarked
 package org.chancery.engine.api.task;
+
+import org.jspecify.annotations.NullMarked;

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import org.erdtman.jcs.NumberToJSON;
+import org.jspecify.annotations.Nullable;
 
 /** Writes maps, collections, strings, numbers, booleans and {@code null} as canonical JSON (RFC 8785). */
 public final class CanonicalJson {
@@ -18,13 +19,13 @@ public final class CanonicalJson {
 
     private CanonicalJson() {}
 
-    public static byte[] write(Object value) {
+    public static byte[] write(@Nullable Object value) {
         CanonicalJson json = new CanonicalJson();
         json.writeValue(value);
         return json.out.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private void writeValue(Object value) {
+    private void writeValue(@Nullable Object value) {
         switch (value) {
             case null -> out.append("null");
             case Boolean bool -> out.append(bool);

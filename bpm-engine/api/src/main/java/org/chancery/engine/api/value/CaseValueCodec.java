@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The canonical encoding of case values, as JSON (RFC 8785). What JSON cannot hold exactly is an object with one tagged
@@ -30,7 +31,7 @@ public final class CaseValueCodec {
     private CaseValueCodec() {}
 
     /** Converts a value to the maps, lists, strings, numbers and booleans that {@link CanonicalJson} writes. */
-    public static Object encode(Object value) {
+    public static @Nullable Object encode(@Nullable Object value) {
         return switch (CaseValues.normalize(value)) {
             case null -> null;
             case String text -> text;
@@ -46,12 +47,12 @@ public final class CaseValueCodec {
     }
 
     /** Reverses {@link #encode}. Also accepts a {@link JsonNode}. */
-    public static Object decode(Object json) {
+    public static @Nullable Object decode(@Nullable Object json) {
         return CaseValues.normalize(
                 removeTags(json instanceof JsonNode tree ? JSON.convertValue(tree, Object.class) : json));
     }
 
-    private static Object removeTags(Object json) {
+    private static @Nullable Object removeTags(@Nullable Object json) {
         return switch (json) {
             case Number number -> CaseValues.parse(ValueKind.NUMBER, number.toString());
             case List<?> list -> list.stream().map(CaseValueCodec::removeTags).toList();
@@ -59,7 +60,7 @@ public final class CaseValueCodec {
                 Stream.of(ValueKind.values())
                         .filter(kind -> kind.isTemporal() || kind == ValueKind.NUMBER)
                         .filter(kind -> object.size() == 1 && object.get(TAG + kind.typeName()) instanceof String)
-                        .map(kind -> CaseValues.parse(kind, (String) object.get(TAG + kind.typeName())))
+                        .map(kind -> CaseValues.parse(kind, String.valueOf(object.get(TAG + kind.typeName()))))
                         .findFirst()
                         .orElseGet(() -> mapEntries(
                                 object,
@@ -69,11 +70,11 @@ public final class CaseValueCodec {
         };
     }
 
-    public static String write(Object value) {
+    public static String write(@Nullable Object value) {
         return new String(CanonicalJson.write(encode(value)), StandardCharsets.UTF_8);
     }
 
-    public static Object read(String json) {
+    public static @Nullable Object read(String json) {
         try {
             return decode(JSON.readValue(json, Object.class));
         } catch (JsonProcessingException malformed) {
@@ -82,7 +83,7 @@ public final class CaseValueCodec {
     }
 
     /** Converts a value to JSON types without tags, for forms. Times become ISO 8601 strings. */
-    public static Object toPlain(Object value) {
+    public static @Nullable Object toPlain(@Nullable Object value) {
         return switch (value) {
             case null -> null;
             case Boolean flag -> flag;
@@ -93,13 +94,13 @@ public final class CaseValueCodec {
         };
     }
 
-    static String writePlain(Object value) {
+    static String writePlain(@Nullable Object value) {
         return JsonCodec.write(toPlain(value));
     }
 
-    private static Map<String, Object> mapEntries(
-            Map<?, ?> object, UnaryOperator<String> keys, UnaryOperator<Object> values) {
-        Map<String, Object> mapped = new LinkedHashMap<>();
+    private static Map<String, @Nullable Object> mapEntries(
+            Map<?, ?> object, UnaryOperator<String> keys, UnaryOperator<@Nullable Object> values) {
+        Map<String, @Nullable Object> mapped = new LinkedHashMap<>();
         object.forEach((key, value) -> mapped.put(keys.apply(key.toString()), values.apply(value)));
         return mapped;
     }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.chancery.engine.api.EngineException.InvalidInput;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Normalises, compares, parses and formats case values; see {@code docs/reference/values.md}. A normalised value is
@@ -46,11 +47,11 @@ public final class CaseValues {
     private CaseValues() {}
 
     /** Converts a Java object to the one representation of its value. Numbers are rounded to 34 digits. */
-    public static Object normalize(Object value) {
+    public static @Nullable Object normalize(@Nullable Object value) {
         return normalize(value, 0);
     }
 
-    private static Object normalize(Object value, int depth) {
+    private static @Nullable Object normalize(@Nullable Object value, int depth) {
         if (depth > MAX_DEPTH) {
             throw tooLarge();
         }
@@ -65,7 +66,7 @@ public final class CaseValues {
             case Collection<?> list ->
                 list.stream().map(item -> normalize(item, depth + 1)).toList();
             case Map<?, ?> context -> {
-                Map<String, Object> entries = new TreeMap<>();
+                Map<String, @Nullable Object> entries = new TreeMap<>();
                 context.forEach((key, entry) -> entries.put(toText(key), normalize(entry, depth + 1)));
                 yield Collections.unmodifiableMap(entries);
             }
@@ -87,7 +88,7 @@ public final class CaseValues {
     }
 
     /** Returns what a variable holds once it is set to the value: an instant has milliseconds and the zone's offset. */
-    public static Object asVariable(Object value, ZoneId zone) {
+    public static @Nullable Object asVariable(@Nullable Object value, ZoneId zone) {
         Object normal = normalize(value);
         return normal instanceof OffsetDateTime time
                 ? time.truncatedTo(ChronoUnit.MILLIS).atZoneSameInstant(zone).toOffsetDateTime()
@@ -95,12 +96,12 @@ public final class CaseValues {
     }
 
     /** Returns whether variables that are set to the two values are equal. Values of different kinds never are. */
-    public static boolean areEqual(Object left, Object right) {
+    public static boolean areEqual(@Nullable Object left, @Nullable Object right) {
         return Objects.equals(asVariable(left, ZoneOffset.UTC), asVariable(right, ZoneOffset.UTC));
     }
 
     /** Formats a value without its type: ISO 8601 for times, plain JSON for lists and contexts, "" for null. */
-    public static String toText(Object value) {
+    public static String toText(@Nullable Object value) {
         return switch (normalize(value)) {
             case null -> "";
             case BigDecimal number -> number.toPlainString();
@@ -113,7 +114,7 @@ public final class CaseValues {
                 period.isZero() ? "P0M" : period.isNegative() ? "-" + period.negated() : period.toString();
             case List<?> list -> CaseValueCodec.writePlain(value);
             case Map<?, ?> context -> CaseValueCodec.writePlain(value);
-            default -> value.toString();
+            default -> String.valueOf(value);
         };
     }
 
@@ -130,7 +131,7 @@ public final class CaseValues {
     }
 
     /** Parses the result of {@link #toText}. A number with more than 34 digits is refused, not rounded. */
-    public static Object parse(ValueKind kind, String text) {
+    public static @Nullable Object parse(ValueKind kind, String text) {
         try {
             return normalize(
                     switch (kind) {

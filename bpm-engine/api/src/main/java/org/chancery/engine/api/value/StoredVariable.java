@@ -2,6 +2,7 @@ package org.chancery.engine.api.value;
 
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A variable as a row of Operaton's tables holds it. A record commits to a withheld variable as {@code type:text}.
@@ -18,7 +19,7 @@ public record StoredVariable(String type, String text) {
     public static final String PERSONAL = "personal";
 
     /** Reads the columns {@code TEXT_} and {@code LONG_}, which may be null. */
-    public static StoredVariable ofRow(Object type, Object text, Object number) {
+    public static StoredVariable ofRow(Object type, @Nullable Object text, @Nullable Object number) {
         return new StoredVariable(type.toString(), Objects.toString(text == null ? number : text, ""));
     }
 
@@ -33,7 +34,7 @@ public record StoredVariable(String type, String text) {
     }
 
     /** Returns the normalised value; {@code null} if it is encrypted. */
-    public Object value() {
+    public @Nullable Object value() {
         if (text.isEmpty() && !type.equals("string")) {
             return null;
         }

@@ -14,6 +14,7 @@ import java.util.Date;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The types of case values. They correspond to FEEL's (DMN 1.5 §10.3.2.3). */
 public enum ValueKind {
@@ -48,7 +49,7 @@ public enum ValueKind {
     }
 
     /** Returns the kind that an object has once it is normalised; empty if it cannot be a case value. */
-    public static Optional<ValueKind> of(Object value) {
+    public static Optional<ValueKind> of(@Nullable Object value) {
         return Optional.ofNullable(
                 switch (value) {
                     case null -> NULL;

@@ -48,7 +48,7 @@ public interface ModelDiffService {
 
         /** Returns the number of changes this entry represents: 1, unless it summarises omitted changes. */
         public int count() {
-            return code.equals("change.more") ? ((Number) details.get("count")).intValue() : 1;
+            return code.equals("change.more") && details.get("count") instanceof Number count ? count.intValue() : 1;
         }
 
         /** Returns a plain-text description, in English for an English locale and otherwise in Chinese. */

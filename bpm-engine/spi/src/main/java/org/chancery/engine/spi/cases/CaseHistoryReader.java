@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of open and archived cases. It is rebuilt from the case's records in the ledger, so decisions may rely on
@@ -19,10 +20,10 @@ public interface CaseHistoryReader {
     record OpenActivity(String id, String parent, String element, Optional<Instant> due) {}
 
     /** A person or a group that has or had a task; the other is {@code null}. */
-    record Participant(String person, String group) {}
+    record Participant(@Nullable String person, @Nullable String group) {}
 
     /** Returns the latest values of a root process instance's variables, which may be {@code null}. */
-    Map<String, Object> findVariables(String rootId);
+    Map<String, @Nullable Object> findVariables(String rootId);
 
     /** Returns a mutable map of the variables of a root process instance that are stored as text. */
     Map<String, String> findTextVariables(String rootId);

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** An open step of a task template that waits. All methods need a transaction. */
 public interface WaitingStep {
@@ -42,7 +43,7 @@ public interface WaitingStep {
     void complete();
 
     /** Like {@link #complete()}, and first sets variables, which may be personal values. */
-    void complete(Map<String, Object> variables);
+    void complete(Map<String, @Nullable Object> variables);
 
     /** Returns whether an event of the model catches this BPMN error. */
     boolean isCaught(String errorCode);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A parsed DMN decision. It fails like a {@link CompiledExpression}. Thread-safe. */
 public interface CompiledDecision {
@@ -14,7 +15,7 @@ public interface CompiledDecision {
      * @param rules the ids of the rules that the hit policy selected
      * @param rows the result as Camunda's {@code decisionResult}
      */
-    record Result(List<String> rules, List<Map<String, Object>> rows) {}
+    record Result(List<String> rules, List<Map<String, @Nullable Object>> rows) {}
 
     /** Parses a DMN file, and returns its decisions by id. */
     static Map<String, CompiledDecision> parseAll(byte[] dmn) {
@@ -39,5 +40,5 @@ public interface CompiledDecision {
      * @param zone the zone of times without an offset
      * @param time the value of the input {@code decisionTime}
      */
-    Result evaluate(Function<String, Object> variables, ZoneId zone, Instant time);
+    Result evaluate(Function<String, @Nullable Object> variables, ZoneId zone, Instant time);
 }

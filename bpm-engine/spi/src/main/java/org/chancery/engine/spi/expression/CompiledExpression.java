@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.chancery.engine.api.EngineException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed FEEL expression (DMN 1.5 chapter 10). Immutable and thread-safe. Every failure is an
@@ -29,7 +30,7 @@ public interface CompiledExpression {
     Set<String> requiredNames();
 
     /** Evaluates the expression within the budget of one evaluation. */
-    Object evaluate(Function<String, Object> variables, ZoneId zone);
+    @Nullable Object evaluate(Function<String, @Nullable Object> variables, ZoneId zone);
 
     /**
      * @param variables returns a case value, or null if the variable is not set; its exceptions propagate
@@ -37,5 +38,5 @@ public interface CompiledExpression {
      * @param meter receives the units spent, even if the evaluation fails
      * @return a case value
      */
-    Object evaluate(Function<String, Object> variables, ZoneId zone, LongConsumer meter);
+    @Nullable Object evaluate(Function<String, @Nullable Object> variables, ZoneId zone, LongConsumer meter);
 }

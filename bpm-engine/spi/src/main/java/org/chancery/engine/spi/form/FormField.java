@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.ValueKind;
 import org.chancery.engine.spi.expression.CompiledExpression;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A form field that holds a value.
@@ -176,16 +178,15 @@ public record FormField(
     }
 
     /** Returns what expressions read if the field was left empty: false for a checkbox, and otherwise null. */
-    public Object emptyValue() {
+    public @Nullable Object emptyValue() {
         return kind == Kind.BOOLEAN ? false : null;
     }
 
     /** Restores the types of a personal value, which is stored as untyped text. */
-    public Object parseStored(String text) {
+    public @Nullable Object parseStored(String text) {
         Object value = CaseValues.parse(kind.valueKind(), text);
         return kind == Kind.LIST
-                ? ((List<?>) value)
-                        .stream().map(row -> parseRow((Map<?, ?>) row)).toList()
+                ? ((List<?>) Objects.requireNonNull(value)).stream().map(row -> parseRow((Map<?, ?>) row)).toList()
                 : value;
     }
 

@@ -24,6 +24,7 @@ import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.ValueKind;
 import org.chancery.engine.spi.expression.CompiledExpression;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates input against a form and returns typed values. All problems are reported at once, in form order.
@@ -104,19 +105,19 @@ public final class FormInputValidator {
     }
 
     /** Validates one field on its own, as if it were shown. Returns {@code null} for an empty value. */
-    public Object validateValue(FormField field, Object raw) {
+    public @Nullable Object validateValue(FormField field, @Nullable Object raw) {
         List<Problem> problems = new ArrayList<>();
         if (field.limits().required() && (isEmpty(raw) || isUnticked(field, raw))) {
             throw new InvalidInput(field.key(), "field.required", Map.of());
         }
-        return isEmpty(raw)
+        return raw == null || isEmpty(raw)
                 ? null
                 : convert(field, field.key(), raw, new ShownValues(Map.of(), new AtomicLong()), problems)
                         .orElseThrow(() -> new InvalidInput(problems));
     }
 
     /** Converts a stored value to the type that form-js expects. Personal values are stored as text. */
-    public static Object toFormValue(FormField field, Object storedValue) {
+    public static @Nullable Object toFormValue(FormField field, @Nullable Object storedValue) {
         if (field.kind() == FormField.Kind.BOOLEAN && storedValue instanceof String text) {
             return Boolean.valueOf(text);
         }
@@ -145,7 +146,7 @@ public final class FormInputValidator {
             String name = prefix + field.key();
             boolean hidden = shown.hides(field);
             boolean required = !hidden && isRequired(field, entered);
-            if (!hidden && !isEmpty(raw) && !(required && isUnticked(field, raw))) {
+            if (!hidden && raw != null && !isEmpty(raw) && !(required && isUnticked(field, raw))) {
                 convert(field, name, raw, shown, problems).ifPresent(value -> values.put(field.key(), value));
             } else if (required) {
                 problems.add(problem(name, "field.required"));
@@ -158,7 +159,7 @@ public final class FormInputValidator {
     }
 
     /** Returns a value as form-js holds it, since its conditions must give the same answer here. */
-    private static Object toConditionValue(FormField field, Object raw) {
+    private static @Nullable Object toConditionValue(FormField field, @Nullable Object raw) {
         return raw != null
                 ? raw
                 : switch (field.kind()) {
@@ -169,14 +170,14 @@ public final class FormInputValidator {
     }
 
     /** What conditions read at one level of a form, and the work that they have done for the whole submission. */
-    private record ShownValues(Map<String, Object> values, AtomicLong spent) {
+    private record ShownValues(Map<String, @Nullable Object> values, AtomicLong spent) {
 
         ShownValues with(List<FormField> fields, Map<String, ?> entered) {
-            Map<String, Object> own = new HashMap<>();
+            Map<String, @Nullable Object> own = new HashMap<>();
             fields.stream()
                     .filter(field -> !field.readOnly())
                     .forEach(field -> own.put(field.key(), toConditionValue(field, entered.get(field.key()))));
-            Map<String, Object> all = new HashMap<>(values);
+            Map<String, @Nullable Object> all = new HashMap<>(values);
             all.putAll(own);
             all.put("this", own);
             return new ShownValues(all, spent);
@@ -208,14 +209,14 @@ public final class FormInputValidator {
     }
 
     /** Returns the value that clears a field submitted as empty. An absent field stays unchanged. */
-    private static Optional<Object> clearedValue(FormField field, Object raw) {
+    private static Optional<Object> clearedValue(FormField field, @Nullable Object raw) {
         if (!field.isPersonList()) {
             return Optional.of(CLEARED);
         }
         return raw instanceof List<?> ? Optional.of(List.of()) : Optional.empty();
     }
 
-    private static boolean isUnticked(FormField field, Object raw) {
+    private static boolean isUnticked(FormField field, @Nullable Object raw) {
         return field.kind() == FormField.Kind.BOOLEAN && Boolean.FALSE.equals(raw);
     }
 
@@ -321,7 +322,7 @@ public final class FormInputValidator {
             return reject(problems, new Problem(name, "field.decimals", Map.of("max", decimals.getAsInt())));
         }
         try {
-            return Optional.of(CaseValues.parse(ValueKind.NUMBER, number.toString()));
+            return Optional.ofNullable(CaseValues.parse(ValueKind.NUMBER, number.toString()));
         } catch (InvalidInput outOfRange) {
             return reject(problems, problem(name, "field.number"));
         }
@@ -340,7 +341,7 @@ public final class FormInputValidator {
 
     private static Optional<Object> convertTime(FormField field, String name, Object raw, List<Problem> problems) {
         try {
-            return Optional.of(CaseValues.parse(field.kind().valueKind(), String.valueOf(raw)));
+            return Optional.ofNullable(CaseValues.parse(field.kind().valueKind(), String.valueOf(raw)));
         } catch (InvalidInput e) {
             return reject(problems, problem(name, field.kind() == FormField.Kind.DATE ? "field.date" : "field.time"));
         }
@@ -393,7 +394,7 @@ public final class FormInputValidator {
                 .noneMatch(c -> c == 0 || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE));
     }
 
-    private static boolean isEmpty(Object raw) {
+    private static boolean isEmpty(@Nullable Object raw) {
         return raw == null
                 || (raw instanceof String text && text.isBlank())
                 || (raw instanceof List<?> list && list.isEmpty());

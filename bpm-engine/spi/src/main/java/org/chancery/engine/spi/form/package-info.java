@@ -37,4 +37,7 @@
  *   <li>{@code conditional.hide} affects only the UI, so a field that can be hidden must not be required.
  * </ul>
  */
+@NullMarked
 package org.chancery.engine.spi.form;
+
+import org.jspecify.annotations.NullMarked;

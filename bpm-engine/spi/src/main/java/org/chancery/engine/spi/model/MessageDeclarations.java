@@ -26,7 +26,7 @@ public record MessageDeclarations(
     /** Returns the ids of the elements that wait for the message. */
     public List<String> findReceivers(String message) {
         return incoming.keySet().stream()
-                .filter(element -> incoming.get(element).equals(message))
+                .filter(element -> message.equals(incoming.get(element)))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseStore;
 import org.chancery.engine.spi.form.FormSchema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and continues cases within a module's own transaction. Nothing here checks permissions. Thread-safe; methods
@@ -33,7 +34,7 @@ public interface CaseRuntime {
             String caseNumber,
             String definitionId,
             String element,
-            Map<String, Object> variables,
+            Map<String, @Nullable Object> variables,
             Map<String, String> properties) {}
 
     /** @throws EngineException.NotPermitted if an operator has suspended the service */
@@ -56,18 +57,18 @@ public interface CaseRuntime {
     String newCaseNumber(Connection connection, String service);
 
     /** Starts the process of a case that the module has inserted, and returns the id of its root process instance. */
-    String startProcess(CaseEntity inserted, Map<String, Object> variables);
+    String startProcess(CaseEntity inserted, Map<String, @Nullable Object> variables);
 
     /** Returns the oldest subscription to the message in each of the case's processes that is not suspended. */
     List<MessageSubscription> findSubscriptions(CaseEntity caseEntity, String message);
 
     /** Sets the variables, and runs the case to its next wait states. */
-    void deliver(MessageSubscription subscription, Map<String, Object> variables);
+    void deliver(MessageSubscription subscription, Map<String, @Nullable Object> variables);
 
     /** Locks up to {@code limit} external tasks of these topics, as the current actor. */
     List<LockedTask> fetchAndLock(String worker, Set<String> topics, Duration lockDuration, int limit);
 
-    void completeTask(String taskId, String worker, Map<String, Object> variables);
+    void completeTask(String taskId, String worker, Map<String, @Nullable Object> variables);
 
     /**
      * Reports a failed attempt; the last one raises an incident. Does nothing if the task no longer exists.

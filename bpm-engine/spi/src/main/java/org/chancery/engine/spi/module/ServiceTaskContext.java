@@ -11,6 +11,7 @@ import org.chancery.engine.spi.cases.WaitingStep;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.shard.LocalShard;
 import org.chancery.ledger.SubjectKeyStore;
+import org.jspecify.annotations.Nullable;
 
 /** A module's view of the case whose service task it runs, within the current transaction. */
 public interface ServiceTaskContext extends ServiceTaskHandler.Context {
@@ -47,10 +48,10 @@ public interface ServiceTaskContext extends ServiceTaskHandler.Context {
     boolean isPublicFact(String name);
 
     /** Returns a variable or field that is not personal, as an expression reads it; {@code null} if it is empty. */
-    Object read(String name);
+    @Nullable Object read(String name);
 
     /** Reads any variable or field. The result is a {@link PersonalValue} if it is personal. */
-    Object readProtected(String name);
+    @Nullable Object readProtected(String name);
 
     /** Reads any variable or field. A value that belongs to nobody yet is assigned to the applicant. */
     PersonalValue readPersonal(String name);

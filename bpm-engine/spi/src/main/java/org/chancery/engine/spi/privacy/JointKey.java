@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,7 +39,7 @@ public final class JointKey {
         persons = new TreeSet<>(keys.keySet());
         byte[] chain = bytes("chancery papers 1");
         for (String person : persons) {
-            chain = Sha256.hmac(keys.get(person), chain);
+            chain = Sha256.hmac(Objects.requireNonNull(keys.get(person)), chain);
         }
         secret = chain;
     }

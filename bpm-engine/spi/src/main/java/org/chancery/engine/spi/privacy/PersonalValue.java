@@ -10,6 +10,7 @@ import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.ledger.SubjectKeyStore;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value that was entered as, or computed from, personal data. A variable that is set to it is stored encrypted.
@@ -17,7 +18,7 @@ import org.chancery.ledger.SubjectKeyStore;
  * @param subjects the ids of the people whose keys encrypt it
  * @param modelTexts the expressions and decisions that produced it; the strings that they quote are its classes
  */
-public record PersonalValue(Object value, Set<String> subjects, Set<String> modelTexts) {
+public record PersonalValue(@Nullable Object value, Set<String> subjects, Set<String> modelTexts) {
 
     /** Values are padded to a multiple of this many bytes of JSON, so that a ciphertext's length does not reveal short ones. */
     public static final int PADDED_BYTES = 256;

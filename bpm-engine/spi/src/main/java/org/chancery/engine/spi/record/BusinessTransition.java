@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.chancery.engine.api.value.CanonicalJson;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A business transition, collected while the transaction runs and written to the record at commit.
@@ -31,13 +32,13 @@ public final class BusinessTransition {
     private final Instant at;
     private final TreeMap<String, Object> members = new TreeMap<>();
     private final TreeMap<String, String> committed = new TreeMap<>();
-    private final TreeMap<String, Object> withheld = new TreeMap<>();
+    private final TreeMap<String, @Nullable Object> withheld = new TreeMap<>();
     private String type;
-    private String root;
-    private Model model;
-    private String element;
-    private String instance;
-    private String scope;
+    private @Nullable String root;
+    private @Nullable Model model;
+    private @Nullable String element;
+    private @Nullable String instance;
+    private @Nullable String scope;
     private final TreeMap<String, Object> persons = new TreeMap<>();
 
     /**
@@ -60,7 +61,7 @@ public final class BusinessTransition {
      *
      * @param value a string, number or boolean, or a list or string-keyed map of these; {@code null} is ignored
      */
-    public BusinessTransition with(String member, Object value) {
+    public BusinessTransition with(String member, @Nullable Object value) {
         if (value != null) {
             members.put(member, value);
         }
@@ -78,7 +79,7 @@ public final class BusinessTransition {
      *
      * @param path {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME} or {@code rules}
      */
-    public BusinessTransition withPrivateValue(String path, Object value) {
+    public BusinessTransition withPrivateValue(String path, @Nullable Object value) {
         withheld.put(path, value);
         return withCommitment(path, new String(CanonicalJson.write(value), StandardCharsets.UTF_8));
     }
@@ -90,13 +91,13 @@ public final class BusinessTransition {
     }
 
     /** @param id the BPMN element id, or {@code null} if there is none */
-    public BusinessTransition atElement(String id) {
+    public BusinessTransition atElement(@Nullable String id) {
         element = id;
         return this;
     }
 
     /** @param activityInstance the activity instance id; the record contains a short tag instead */
-    public BusinessTransition withInstance(String activityInstance) {
+    public BusinessTransition withInstance(@Nullable String activityInstance) {
         instance = activityInstance;
         return this;
     }
@@ -105,15 +106,15 @@ public final class BusinessTransition {
      * @param activityInstance the id of the enclosing instance (subprocess, multi-instance activity or called process),
      *     or {@code null} if there is none
      */
-    public BusinessTransition withScope(String activityInstance) {
+    public BusinessTransition withScope(@Nullable String activityInstance) {
         scope = activityInstance;
         return this;
     }
 
     /** Records the new value of a public fact. */
     @SuppressWarnings("unchecked")
-    public void putFact(String name, Object value) {
-        ((Map<String, Object>) members.computeIfAbsent("facts", facts -> new TreeMap<String, Object>()))
+    public void putFact(String name, @Nullable Object value) {
+        ((Map<String, @Nullable Object>) members.computeIfAbsent("facts", facts -> new TreeMap<String, Object>()))
                 .put(name, value);
     }
 
@@ -124,12 +125,12 @@ public final class BusinessTransition {
     }
 
     /** @param personId the assignee; the record contains their per-case pseudonym instead */
-    public BusinessTransition withAssignee(String personId) {
+    public BusinessTransition withAssignee(@Nullable String personId) {
         return withPerson("to", personId);
     }
 
     /** @param member the record member for the person's per-case pseudonym; omitted if the person is {@code null} */
-    public BusinessTransition withPerson(String member, String personId) {
+    public BusinessTransition withPerson(String member, @Nullable String personId) {
         if (personId != null) {
             persons.put(member, personId);
         }
@@ -198,7 +199,7 @@ public final class BusinessTransition {
         return persons;
     }
 
-    public SortedMap<String, Object> withheld() {
+    public SortedMap<String, @Nullable Object> withheld() {
         return withheld;
     }
 

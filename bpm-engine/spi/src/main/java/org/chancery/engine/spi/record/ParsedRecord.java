@@ -14,6 +14,7 @@ import java.util.zip.InflaterInputStream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.Leaf;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the transitions of a ledger record. The conformance checker and the verifier have their own readers. Not
@@ -72,7 +73,7 @@ public class ParsedRecord {
     }
 
     /** Converts a recorded value to the type of a process variable. Integers become {@link Long}. */
-    public static Object toValue(JsonNode value) {
+    public static @Nullable Object toValue(JsonNode value) {
         return VALUES.convertValue(value, Object.class);
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.api.workbench.ScenarioService.Reason;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown if a scenario step fails. */
 public final class ScenarioStepException extends RuntimeException {
@@ -23,7 +24,7 @@ public final class ScenarioStepException extends RuntimeException {
         this(List.of(reason(code, details)), null);
     }
 
-    private ScenarioStepException(List<Reason> reasons, Throwable cause) {
+    private ScenarioStepException(List<Reason> reasons, @Nullable Throwable cause) {
         super(reasons.toString(), cause);
         this.reasons = reasons;
     }

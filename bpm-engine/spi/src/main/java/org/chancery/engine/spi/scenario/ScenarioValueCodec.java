@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.spi.form.FormField;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses and formats the values below a sentence.
@@ -34,7 +35,7 @@ public final class ScenarioValueCodec {
     private static final Set<String> NOTHING = Set.of("nothing", "不填");
 
     /** A value that is exempt from type inference; may be {@code null}. */
-    private record JsonLiteral(Object value) {}
+    private record JsonLiteral(@Nullable Object value) {}
 
     private ScenarioValueCodec() {}
 
@@ -116,7 +117,7 @@ public final class ScenarioValueCodec {
         return variables;
     }
 
-    private static Object inferType(Object value) {
+    private static @Nullable Object inferType(@Nullable Object value) {
         return switch (value) {
             case JsonLiteral literal -> literal.value();
             case String text when text.matches("true|false") -> Boolean.valueOf(text);

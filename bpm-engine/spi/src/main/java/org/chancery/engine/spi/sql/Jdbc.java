@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.EngineException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs SQL with positional parameters: strings, longs, {@link Instant} (as epoch milliseconds), bytes and empty
@@ -31,7 +32,7 @@ public final class Jdbc {
 
     private Jdbc() {}
 
-    public static int update(Connection connection, String sql, Object... values) {
+    public static int update(Connection connection, String sql, @Nullable Object... values) {
         try (PreparedStatement statement = prepare(connection, sql, values)) {
             return statement.executeUpdate();
         } catch (SQLException e) {
@@ -39,7 +40,7 @@ public final class Jdbc {
         }
     }
 
-    public static <T> List<T> query(Connection connection, String sql, RowReader<T> row, Object... values) {
+    public static <T> List<T> query(Connection connection, String sql, RowReader<T> row, @Nullable Object... values) {
         try (PreparedStatement statement = prepare(connection, sql, values);
                 ResultSet resultSet = statement.executeQuery()) {
             List<T> rows = new ArrayList<>();
@@ -53,21 +54,21 @@ public final class Jdbc {
     }
 
     /** Returns the first row of the result, if any. */
-    public static <T> Optional<T> first(Connection connection, String sql, RowReader<T> row, Object... values) {
+    public static <T> Optional<T> first(Connection connection, String sql, RowReader<T> row, @Nullable Object... values) {
         return query(connection, sql, row, values).stream().findFirst();
     }
 
     /** Returns the first column of each row. */
-    public static List<String> strings(Connection connection, String sql, Object... values) {
+    public static List<String> strings(Connection connection, String sql, @Nullable Object... values) {
         return query(connection, sql, row -> row.getString(1), values);
     }
 
     /** Returns the result of a query that always yields one number, such as a count. */
-    public static long number(Connection connection, String sql, Object... values) {
+    public static long number(Connection connection, String sql, @Nullable Object... values) {
         return query(connection, sql, row -> row.getLong(1), values).getFirst();
     }
 
-    public static boolean exists(Connection connection, String sql, Object... values) {
+    public static boolean exists(Connection connection, String sql, @Nullable Object... values) {
         return !query(connection, sql, row -> true, values).isEmpty();
     }
 
@@ -92,7 +93,7 @@ public final class Jdbc {
     }
 
     /** Binds the values, for callers that translate SQL errors themselves. */
-    public static PreparedStatement prepare(Connection connection, String sql, Object... values) throws SQLException {
+    public static PreparedStatement prepare(Connection connection, String sql, @Nullable Object... values) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
         try {
             for (int i = 0; i < values.length; i++) {
@@ -105,7 +106,7 @@ public final class Jdbc {
         }
     }
 
-    private static void bind(PreparedStatement statement, int position, Object value) throws SQLException {
+    private static void bind(PreparedStatement statement, int position, @Nullable Object value) throws SQLException {
         switch (value) {
             case null -> statement.setNull(position, Types.BIGINT); // only time columns are nullable
             case Instant time -> statement.setLong(position, time.toEpochMilli());

@@ -10,6 +10,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.RecordId;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.identity.CommandIdContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a block as one engine command. All engine service calls and statements on the given connection are atomic: one
@@ -22,7 +23,7 @@ public interface TransactionRunner {
      * @throws EngineException if the transaction was rejected; nothing was changed unless it is
      *     {@link EngineException.UnknownOutcome}
      */
-    <T> T run(Function<Connection, T> block);
+    <T extends @Nullable Object> T run(Function<Connection, T> block);
 
     /**
      * Like {@link #run}, with up to ten attempts on optimistic locking conflicts, e.g. when concurrently completed
@@ -30,7 +31,7 @@ public interface TransactionRunner {
      *
      * @throws EngineException.NotCurrent if every attempt conflicted
      */
-    <T> T runWithRetry(Function<Connection, T> block);
+    <T extends @Nullable Object> T runWithRetry(Function<Connection, T> block);
 
     /**
      * Executes a command and rolls it back. Only for commands that change nothing but the engine's own entities: those
@@ -41,7 +42,7 @@ public interface TransactionRunner {
     void dryRun(Runnable command);
 
     /** Like {@link #run}, and the record names this user as its actor (I7). */
-    default <T> T runAs(Actor actor, Function<Connection, T> block) {
+    default <T extends @Nullable Object> T runAs(Actor actor, Function<Connection, T> block) {
         return ActorContext.runAs(actor, () -> run(block));
     }
 
@@ -69,7 +70,7 @@ public interface TransactionRunner {
         });
     }
 
-    private static Function<Connection, Void> withoutResult(Consumer<Connection> block) {
+    private static Function<Connection, @Nullable Void> withoutResult(Consumer<Connection> block) {
         return connection -> {
             block.accept(connection);
             return null;
