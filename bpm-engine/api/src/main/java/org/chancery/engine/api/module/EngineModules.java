@@ -3,6 +3,7 @@ package org.chancery.engine.api.module;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.api.StartupException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@linkplain EngineModule modules} of this process, ordered by id (ADR 0064). Thread-safe.
@@ -24,7 +26,7 @@ public final class EngineModules {
     private static final List<EngineModule> INSTALLED = load();
 
     /** Fixed by its first use, because tables, templates and routes are derived from it once. */
-    private static volatile List<EngineModule> listed;
+    private static volatile @Nullable List<EngineModule> listed;
 
     private static volatile Set<String> pending = Set.of();
 
@@ -93,7 +95,7 @@ public final class EngineModules {
         if (listed == null) {
             select(installedFeatures().stream().map(EngineModule::id).toList());
         }
-        return listed;
+        return Objects.requireNonNull(listed);
     }
 
     public static boolean isListed(String id) {
