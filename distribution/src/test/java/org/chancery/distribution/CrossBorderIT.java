@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -61,6 +60,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the shipped pack on three deployments, and records every byte that they send each other. */
 @Tag(Suite.CLUSTER)
@@ -125,7 +125,7 @@ class CrossBorderIT {
                     response = engine.service(CredentialService.class).statusList(0);
                 } else {
                     engine.service(EndorsementService.class)
-                            .add(JsonCodec.parse(request).path("endorsement").asText());
+                            .add(JsonCodec.parse(request).path("endorsement").asString());
                 }
                 traffic.add(exchange.getRequestURI() + " " + request + " " + response);
                 exchange.sendResponseHeaders(200, 0);

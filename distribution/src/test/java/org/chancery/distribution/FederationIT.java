@@ -2,7 +2,6 @@ package org.chancery.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code demo federation} as a user would, and follows one exchange through both deployments. */
 @Tag(Suite.CLUSTER)
@@ -83,7 +83,7 @@ class FederationIT {
                             "the peer civil-affairs"));
             String issuer = send(request(port, "founder", "/.well-known/jwt-vc-issuer"))
                     .path("issuer")
-                    .asText();
+                    .asString();
             assertThat(Files.readString(output))
                     .as("wallets return to the address at which users sign in")
                     .contains(" " + issuer + "/");
@@ -93,7 +93,7 @@ class FederationIT {
             await().untilAsserted(() -> submit("founder", "process-definition/key/provident-fund/start", CLAIM));
             String task = send(request(port, "auditor", "/engine-rest/task?taskDefinitionKey=identify"))
                     .at("/0/id")
-                    .asText();
+                    .asString();
             await().untilAsserted(
                             () -> submit("fund", "task/" + task + "/complete", Map.of("identification", "accept")));
 
@@ -102,13 +102,13 @@ class FederationIT {
             assertThat(reconcile(port + 1, "city-hall")).isEqualTo(1);
             String id = Stream.of(today, today.plusDays(1))
                     .flatMap(day -> send(request(port + 1, "peer-city-hall", "/api/exchange/records?day=" + day))
-                            .findValuesAsText("id")
+                            .findValuesAsString("id")
                             .stream())
                     .findFirst()
                     .orElseThrow();
             JsonNode evidence = send(request(port, "auditor", "/api/exchange/endpoints/civil-affairs/evidence/" + id));
             assertThat(evidence.at("/content/response/values").toString()).isEqualTo("{\"married\":false}");
-            assertThat(evidence.path("peerReceipt").asText()).contains("civil-affairs.chancery.local/main");
+            assertThat(evidence.path("peerReceipt").asString()).contains("civil-affairs.chancery.local/main");
         } finally {
             List<ProcessHandle> nodes = federation.descendants().toList();
             federation.destroy();

@@ -1,6 +1,5 @@
 package org.chancery.perf;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A page in headless Chromium, which accepts any certificate. Uses the DevTools protocol directly, because Playwright would add
@@ -61,8 +61,8 @@ public final class ChromiumPage implements WebSocket.Listener, AutoCloseable {
         }
         URI list = URI.create("http://127.0.0.1:" + Files.readAllLines(portFile).getFirst() + "/json");
         for (JsonNode target : JsonCodec.JSON.readTree(list.toURL().openStream())) {
-            if (target.path("type").asText().equals("page")) {
-                URI url = URI.create(target.path("webSocketDebuggerUrl").asText());
+            if (target.path("type").asString("").equals("page")) {
+                URI url = URI.create(target.path("webSocketDebuggerUrl").asString(""));
                 WebSocket.Builder socket = HttpClient.newHttpClient().newWebSocketBuilder();
                 page = socket.buildAsync(url, this).join();
                 return true;
@@ -73,9 +73,9 @@ public final class ChromiumPage implements WebSocket.Listener, AutoCloseable {
 
     /** Evaluates a script until it returns true, for at most two minutes. */
     public void await(String condition) throws IOException, InterruptedException {
-        if (!Timing.poll(TIMEOUT, 500, () -> evaluate(condition).asBoolean())) {
+        if (!Timing.poll(TIMEOUT, 500, () -> evaluate(condition).asBoolean(false))) {
             throw new IOException(
-                    "The page shows: " + evaluate("document.body.innerText").asText());
+                    "The page shows: " + evaluate("document.body.innerText").asString(""));
         }
     }
 

@@ -81,7 +81,7 @@ class EngineArchitectureTest extends ArchitectureRules {
                             "org.chancery.engine.expression",
                             "javax.xml..",
                             "com.cronutils..",
-                            "com.fasterxml.jackson..")
+                            "tools.jackson..")
                     .or(type(EngineException.class))
                     .or(type(SchemaLocationGuard.class))
                     .or(type(AnchorVerifier.class)));

@@ -18,7 +18,7 @@ class ProcessesArchitectureTest extends ArchitectureRules {
                     "org.chancery.processes..",
                     "org.chancery.engine.api..",
                     "org.chancery.rules",
-                    "com.fasterxml.jackson..",
+                    "tools.jackson..",
                     "java..");
 
     static final ArchRule clocksAreInjected = noClasses()

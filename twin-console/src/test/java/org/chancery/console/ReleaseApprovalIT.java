@@ -3,8 +3,6 @@ package org.chancery.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
@@ -42,6 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Two users release a business registration change for next Monday; a single user cannot. */
 @Requires(Tool.CHROMIUM)
@@ -142,9 +142,9 @@ class ReleaseApprovalIT {
 
         assertThat(fetchEffectiveVersion("2026-11-29").path("version").asInt()).isEqualTo(1);
         JsonNode monday = fetchEffectiveVersion("2026-11-30");
-        assertThat(monday.path("from").asText()).isEqualTo(MONDAY_IN_SHANGHAI.toString());
-        assertThat(monday.path("ground").asText()).isEqualTo(REASON);
-        assertThat(monday.path("receipt").asText()).contains(monday.findValuesAsText("sha256"));
+        assertThat(monday.path("from").asString()).isEqualTo(MONDAY_IN_SHANGHAI.toString());
+        assertThat(monday.path("ground").asString()).isEqualTo(REASON);
+        assertThat(monday.path("receipt").asString()).contains(monday.findValuesAsString("sha256"));
     }
 
     /** Uses a new service, because business registration allows only one pending change at a time. */
@@ -268,7 +268,8 @@ class ReleaseApprovalIT {
     private static JsonNode fetchEffectiveVersion(String day) throws Exception {
         HttpResponse<String> response = send(request("api/services/est/in-force?at=" + day));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return new ObjectMapper().readTree(response.body());
+        return JsonMapper.builderWithJackson2Defaults()
+.build().readTree(response.body());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.chancery.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +42,7 @@ import org.chancery.engine.spi.record.RecordDigests;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.history.HistoricActivityInstance;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A complete node in Shanghai with its REST API and a witness, for tests that deploy their own models. Time stands
@@ -130,7 +130,7 @@ public final class OfficeFixture implements AutoCloseable {
     /** Completes one external task with variables in the format of the REST API. */
     public HttpResponse<String> work(String number, String topic, String variables) throws Exception {
         clock.set(clock.instant().plusMillis(2)); // earlier locks expire
-        String task = fetch(number, topic).required(0).get("id").asText();
+        String task = fetch(number, topic).required(0).get("id").asString("");
         return call(
                 "worker",
                 "POST",

@@ -3,10 +3,6 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -36,6 +32,8 @@ import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.engine.spi.record.RecordDigests;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs services that each have a clerk's task, one step of their own and another clerk's task, outside the main shard. */
 final class ApplicationFixture implements AutoCloseable {
@@ -211,17 +209,13 @@ final class ApplicationFixture implements AutoCloseable {
     static ObjectNode event(JsonNode record, String type) {
         return (ObjectNode) record.path("transitions")
                 .valueStream()
-                .filter(event -> event.path("type").asText().equals(type))
+                .filter(event -> event.path("type").asString().equals(type))
                 .findFirst()
                 .orElseThrow();
     }
 
     private ObjectNode parse(long leaf) {
-        try {
             return (ObjectNode) JsonCodec.JSON.readTree(ledger().leaf(leaf).publicPart());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private InMemoryLedger ledger() {

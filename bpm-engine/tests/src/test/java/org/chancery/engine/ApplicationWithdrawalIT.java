@@ -9,8 +9,6 @@ import static org.chancery.engine.ApplicationFixture.assertRejected;
 import static org.chancery.engine.ApplicationFixture.citizen;
 import static org.chancery.engine.ApplicationFixture.event;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests who may withdraw an application and until when, in the engine and on a witness. */
 @EachDatabase

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.OfficeFixture.sample;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the sample cases about values, forms and collections through a complete node and its witness. */
 @EachDatabase
@@ -128,10 +128,10 @@ class CaseValuesRestTest {
         JsonNode tasks = office.fetch(number, "it-one");
 
         assertThat(tasks)
-                .extracting(task -> task.at("/variables/item/type").asText() + " "
-                        + task.at("/variables/item/value").asText())
+                .extracting(task -> task.at("/variables/item/type").asString() + " "
+                        + task.at("/variables/item/value").asString())
                 .containsExactlyInAnyOrder("Double 12345678901234567.89", "String 2027-01-31", "Json {\"a\":[1]}");
-        assertThat(tasks.at("/0/extensionProperties/withheldVariables").asText().split(","))
+        assertThat(tasks.at("/0/extensionProperties/withheldVariables").asString().split(","))
                 .contains("items")
                 .doesNotContain("item");
     }

@@ -10,7 +10,6 @@ import static org.chancery.engine.ApplicationFixture.assertRejected;
 import static org.chancery.engine.ApplicationFixture.citizen;
 import static org.chancery.engine.ApplicationFixture.event;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests applications that counter staff submit on a citizen's behalf, in the engine and on a witness. */
 @EachDatabase

@@ -9,7 +9,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
 import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 import static org.chancery.engine.cases.CaseServicesFixture.person;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.HashMap;
@@ -27,6 +26,7 @@ import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests which documents, comments and drafts of a case are lost when one person is erased (I6). */
 abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
@@ -194,7 +194,8 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
 
         engine.tasks().complete(applicant, task, form);
 
-        byte[] holders = new ObjectMapper().readTree(row).path("holders").binaryValue();
+        byte[] holders = JsonMapper.builderWithJackson2Defaults()
+.build().readTree(row).path("holders").binaryValue();
         String ciphertext = new String(holders, StandardCharsets.ISO_8859_1); // starts with the subject ids
         assertThat(persons())
                 .filteredOn(person -> !before.contains(person))

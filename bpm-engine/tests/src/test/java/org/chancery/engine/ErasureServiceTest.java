@@ -12,8 +12,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
 import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 import static org.chancery.engine.cases.CaseServicesFixture.person;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,12 +44,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests erasure permissions, holds, which keys are destroyed, and what is recorded. */
 @EachDatabase
 class ErasureServiceTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
 
     @TempDir
     private static Path directory;
@@ -135,7 +137,7 @@ class ErasureServiceTest {
         for (long leaf = 0; leaf < node.ledger.head().size(); leaf++) {
             JsonNode record = JSON.readTree(node.ledger.leaf(leaf).publicPart());
             for (JsonNode transition : record.path("transitions")) {
-                if (transition.path("erasure").asText().equals(erasure)) {
+                if (transition.path("erasure").asString().equals(erasure)) {
                     recorded.add(transition);
                 }
             }
@@ -168,19 +170,19 @@ class ErasureServiceTest {
 
         List<JsonNode> recorded = publicTransitions(id);
         assertThat(recorded)
-                .extracting(one -> one.path("type").asText())
+                .extracting(one -> one.path("type").asString())
                 .containsExactly("erasure-requested", "erasure-confirmed", "erased");
-        assertThat(recorded.getFirst().path("role").asText()).isEqualTo("DATA_OFFICER");
+        assertThat(recorded.getFirst().path("role").asString()).isEqualTo("DATA_OFFICER");
         assertThat(recorded.getFirst().path("person"))
                 .isEqualTo(recorded.getLast().path("keys").get(0));
         JsonNode erased = recorded.getLast();
-        assertThat(erased.path("ground").asText()).isEqualTo("PERSON_REQUEST");
+        assertThat(erased.path("ground").asString()).isEqualTo("PERSON_REQUEST");
         assertThat(erased.path("keys")).hasSize(1);
         assertThat(erased.path("purged")).hasSize(3);
         assertThat(erased.path("pending")).isEmpty();
-        assertThat(erased.path("requestedBy").asText())
+        assertThat(erased.path("requestedBy").asString())
                 .isNotEmpty()
-                .isNotEqualTo(erased.path("confirmedBy").asText());
+                .isNotEqualTo(erased.path("confirmedBy").asString());
         assertThat(recorded.toString())
                 .doesNotContain(citizen.id(), number, OFFICER.personId(), SECOND_OFFICER.personId(), "650102");
 
@@ -356,8 +358,8 @@ class ErasureServiceTest {
         assertThat(keys).as("the two cases cannot be linked by the key's name").hasSize(2);
         for (Erasure one : all) {
             assertThat(publicTransitions(one.id()))
-                    .filteredOn(recorded -> recorded.path("type").asText().equals("erasure-confirmed"))
-                    .extracting(recorded -> recorded.path("role").asText())
+                    .filteredOn(recorded -> recorded.path("type").asString().equals("erasure-confirmed"))
+                    .extracting(recorded -> recorded.path("role").asString())
                     .as("whose office decided it, also where nobody is signed in")
                     .containsExactly("DATA_OFFICER");
         }

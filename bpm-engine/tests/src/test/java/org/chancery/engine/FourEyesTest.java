@@ -12,8 +12,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
 import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
 import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -45,6 +43,8 @@ import org.operaton.bpm.engine.ExternalTaskService;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests that a model's separation of duties holds at every entry point. {@code SeparationOfDutiesRestTest} covers the
@@ -278,12 +278,12 @@ class FourEyesTest {
     void checkerReportsALeaderThatLetsOnePersonDoBoth() throws IOException {
         addSubstitute(COUNTER, AMR_WANG);
         String number = createCaseCheckedBy(AMR_LI);
-        String first = lastRecord().at("/actor/key").asText();
+        String first = lastRecord().at("/actor/key").asString();
         fixture.complete(COUNTER, number, "approve");
         JsonNode approval = lastRecord();
         assertThat(conformanceFindings(record -> record)).isEmpty();
         for (String second : List.of(
-                approval.at("/actor/key").asText(), approval.findValue("for").asText())) {
+                approval.at("/actor/key").asString(), approval.findValue("for").asString())) {
             assertThat(conformanceFindings(record -> record.replace(second, first)))
                     .containsExactly("same-person approve");
         }
@@ -339,15 +339,15 @@ class FourEyesTest {
     void checkerReportsOnePersonInTwoProcessesOfACase() throws IOException {
         String number = fixture.submit("grant");
         fixture.complete(AMR_LI, number, "propose");
-        String proposer = lastRecord().at("/actor/key").asText();
+        String proposer = lastRecord().at("/actor/key").asString();
         fixture.complete(AMR_WANG, number, "read");
-        String reader = lastRecord().at("/actor/key").asText();
+        String reader = lastRecord().at("/actor/key").asString();
         String trace = fixture.externalTask(number);
         ActorContext.runAs(CASHIER, () -> workers().lock(trace, "w", 600_000));
         ActorContext.runAs(CASHIER, () -> workers().handleBpmnError(trace, "w", "doubt"));
         fixture.complete(SUPERUSER, number, "sign");
         fixture.complete(CHIEF, number, "hand");
-        String hander = lastRecord().at("/actor/key").asText();
+        String hander = lastRecord().at("/actor/key").asString();
 
         assertThat(conformanceFindings(record -> record.replace(reader, proposer)))
                 .containsExactly("same-person read");
@@ -392,7 +392,8 @@ class FourEyesTest {
     }
 
     private static JsonNode lastRecord() throws IOException {
-        return new ObjectMapper()
+        return JsonMapper.builderWithJackson2Defaults()
+.build()
                 .readTree(fixture.ledger.leaf(fixture.ledger.head().size() - 1).publicPart());
     }
 

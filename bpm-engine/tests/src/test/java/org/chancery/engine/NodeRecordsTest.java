@@ -9,8 +9,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,6 +24,8 @@ import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the content of a node's records, and who can read it. */
 @EachDatabase
@@ -123,10 +123,11 @@ class NodeRecordsTest {
             }
             Map<String, Set<String>> keys = new HashMap<>();
             for (Leaf leaf : node.ledger.leaves(before, node.ledger.head().size())) {
-                JsonNode record = new ObjectMapper().readTree(leaf.publicPart());
+                JsonNode record = JsonMapper.builderWithJackson2Defaults()
+.build().readTree(leaf.publicPart());
                 if (record.has("actor")) {
-                    keys.computeIfAbsent(record.get("case").asText(), name -> new HashSet<>())
-                            .add(record.at("/actor/key").asText());
+                    keys.computeIfAbsent(record.get("case").asString(), name -> new HashSet<>())
+                            .add(record.at("/actor/key").asString());
                 }
             }
             assertThat(keys.values())

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
 import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ManagementService;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the public records of a task that is claimed, released and cancelled (I7). */
 class RecordedTransitionsTest {
@@ -31,13 +31,13 @@ class RecordedTransitionsTest {
         try (EngineNode engine = ErrandServiceFixture.start(directory, ledger)) {
             JsonNode submitted = captureRecord(() -> ErrandServiceFixture.submit(engine, "PT0S"));
             String activityInstance =
-                    transition(submitted, "started", "decide").path("instance").asText();
+                    transition(submitted, "started", "decide").path("instance").asString();
             assertThat(activityInstance).isNotBlank();
             String task = engine.tasks().inbox(AMR_LI).getFirst().id();
 
             JsonNode claim = captureRecord(() -> engine.tasks().claim(AMR_LI, task));
             assertThat(types(claim)).containsExactly("claimed");
-            assertThat(transition(claim, "claimed", "decide").path("instance").asText())
+            assertThat(transition(claim, "claimed", "decide").path("instance").asString())
                     .isEqualTo(activityInstance);
             assertActorIsClerk(claim, submitted);
 
@@ -45,7 +45,7 @@ class RecordedTransitionsTest {
             assertThat(types(release)).containsExactly("released");
             assertThat(transition(release, "released", "decide")
                             .path("instance")
-                            .asText())
+                            .asString())
                     .isEqualTo(activityInstance);
             assertActorIsClerk(release, submitted);
             assertThat(release.at("/actor/key")).isEqualTo(claim.at("/actor/key"));
@@ -55,12 +55,12 @@ class RecordedTransitionsTest {
             JsonNode late = captureRecord(
                     () -> jobs.executeJob(jobs.createJobQuery().singleResult().getId()));
             assertThat(types(late)).contains("cancelled", "status").doesNotContain("claimed", "released");
-            assertThat(transition(late, "cancelled", "decide").path("instance").asText())
+            assertThat(transition(late, "cancelled", "decide").path("instance").asString())
                     .isEqualTo(activityInstance);
             assertThat(transition(late, "cancelled", "decide").has("form"))
                     .as("nobody sent the form")
                     .isFalse();
-            assertThat(transition(late, "status", "").at("/facts/status").asText())
+            assertThat(transition(late, "status", "").at("/facts/status").asString())
                     .isEqualTo("WITHDRAWN");
             assertThat(late.has("actor")).as("the engine itself, by a timer").isFalse();
             assertSameContext(late, submitted);
@@ -69,18 +69,18 @@ class RecordedTransitionsTest {
     }
 
     private static void assertActorIsClerk(JsonNode record, JsonNode submitted) {
-        assertThat(record.at("/actor/org").asText()).isEqualTo("amr");
-        assertThat(record.at("/actor/key").asText())
+        assertThat(record.at("/actor/org").asString()).isEqualTo("amr");
+        assertThat(record.at("/actor/key").asString())
                 .isNotBlank()
-                .isNotEqualTo(submitted.at("/actor/key").asText());
+                .isNotEqualTo(submitted.at("/actor/key").asString());
         assertSameContext(record, submitted);
     }
 
     private static void assertSameContext(JsonNode record, JsonNode submitted) {
-        assertThat(record.path("node").asText()).isEqualTo("engine-1");
+        assertThat(record.path("node").asString()).isEqualTo("engine-1");
         for (String field : List.of("case", "process", "version", "model")) {
             assertThat(record.path(field)).as(field).isEqualTo(submitted.path(field));
-            assertThat(record.path(field).asText()).as(field).isNotBlank();
+            assertThat(record.path(field).asString()).as(field).isNotBlank();
         }
     }
 
@@ -97,19 +97,20 @@ class RecordedTransitionsTest {
         long before = ledger.head().size();
         action.run();
         assertThat(ledger.head().size()).isEqualTo(before + 1);
-        return new ObjectMapper().readTree(ledger.leaf(before).publicPart());
+        return JsonMapper.builderWithJackson2Defaults()
+.build().readTree(ledger.leaf(before).publicPart());
     }
 
     private static List<String> types(JsonNode record) {
         return StreamSupport.stream(record.path("transitions").spliterator(), false)
-                .map(transition -> transition.path("type").asText())
+                .map(transition -> transition.path("type").asString())
                 .toList();
     }
 
     private static JsonNode transition(JsonNode record, String type, String element) {
         List<JsonNode> found = StreamSupport.stream(record.path("transitions").spliterator(), false)
-                .filter(one -> one.path("type").asText().equals(type)
-                        && one.path("element").asText().equals(element))
+                .filter(one -> one.path("type").asString().equals(type)
+                        && one.path("element").asString().equals(element))
                 .toList();
         assertThat(found).as(type + " " + element + " in " + record).hasSize(1);
         return found.getFirst();

@@ -43,7 +43,7 @@ final class MapBrowserProbe implements AutoCloseable {
         page.evaluate("window.pinned")
                 .properties()
                 .forEach(pin -> pinned.put(
-                        pin.getKey(), Instant.ofEpochMilli(pin.getValue().asLong())));
+                        pin.getKey(), Instant.ofEpochMilli(pin.getValue().asLong(0))));
         return pinned;
     }
 

@@ -144,7 +144,7 @@ public final class NetworkBench {
         for (CaseService.Step step : node.engine().cases().auditTrail(ClosedLoopRun.AUDITOR, number)) {
             JsonCodec.parse(new String(node.engine().ledger().leaf(step.leaf()).publicPart(), UTF_8))
                     .findValues("facts")
-                    .forEach(values -> values.forEachEntry((name, value) -> facts.put(name, value.asText())));
+                    .forEach(values -> values.forEachEntry((name, value) -> facts.put(name, value.asString(""))));
         }
         long commands = node.readModel().commands(number).stream()
                 .filter(command -> command.stage().isFinal())

@@ -157,11 +157,11 @@ public final class CredentialsBench {
     }
 
     private boolean isRevoked(Jwt token) {
-        String uri = token.claims().at("/status/status_list/uri").asText();
+        String uri = token.claims().at("/status/status_list/uri").asString("");
         String list = credentials.statusList(Integer.parseInt(uri.substring(uri.lastIndexOf('/') + 1)));
         return StatusList.verify(list, presentations.listIssuers().getFirst(), uri, Instant.now())
                 .orElseThrow()
-                .findProblem(token.claims().at("/status/status_list/idx").asInt())
+                .findProblem(token.claims().at("/status/status_list/idx").asInt(0))
                 .equals(Optional.of(Refusal.REVOKED));
     }
 

@@ -1,6 +1,5 @@
 package org.chancery.perf.faults;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares a client's acknowledged calls with the engine and ledger after a restart, to find lost or duplicated
@@ -163,10 +163,10 @@ final class ConsistencyChecker {
             for (Leaf leaf : ledger.leaves(from, Math.min(size, from + PAGE_SIZE))) {
                 JsonNode record = JsonCodec.parseRecord(leaf);
                 record.path("transitions").forEach(step -> {
-                    if (END_TRANSITIONS.contains(step.path("type").asText())
-                            && step.path("element").asText().equals(element)) {
+                    if (END_TRANSITIONS.contains(step.path("type").asString(""))
+                            && step.path("element").asString("").equals(element)) {
                         String caseId =
-                                step.path("case").asText(record.path("case").asText());
+                                step.path("case").asString(record.path("case").asString(""));
                         counts.merge(caseId, 1, Integer::sum);
                     }
                 });

@@ -1,6 +1,5 @@
 package org.chancery.perf.gate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.stream.LongStream;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import tools.jackson.databind.JsonNode;
 
 /** Bytes per record, grouped by the record's first transition, or by its kind if it has none. */
 final class RecordSizeReport {
@@ -42,10 +42,10 @@ final class RecordSizeReport {
     private void add(Leaf leaf) {
         Size size = new Size(leaf.publicPart().length, leaf.privatePart().length);
         JsonNode json = JsonCodec.parseRecord(leaf);
-        String kind = json.path("kind").asText();
+        String kind = json.path("kind").asString("");
         JsonNode first = firstElementTransition(json.path("transitions"));
         boolean transition = !NON_CASE_KINDS.contains(kind);
-        String label = first.path("type").asText() + " " + first.path("element").asText();
+        String label = first.path("type").asString("") + " " + first.path("element").asString("");
         sizes.computeIfAbsent(transition ? label.strip() : "(" + kind + ")", name -> new ArrayList<>())
                 .add(size);
         if (transition) {

@@ -4,7 +4,6 @@ import static org.chancery.perf.hostile.MalformedRequestGenerator.pick;
 import static org.chancery.perf.hostile.RawHttpClient.FORM;
 import static org.chancery.perf.hostile.RawHttpClient.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -27,6 +26,7 @@ import org.chancery.perf.Timing;
 import org.chancery.perf.cluster.ConsoleProcess;
 import org.chancery.perf.gate.RegistrationWorkload;
 import org.chancery.perf.hostile.RawHttpClient.Response;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Attacks a node with a 600 MB heap from many loopback addresses, while normal users complete business registrations.
@@ -243,12 +243,12 @@ public final class HostileBench {
                         "process-definition/key/" + RegistrationWorkload.SERVICE + "/start",
                         variables(RegistrationWorkload.application(serial, RegistrationWorkload.DIVISION)))
                 .path("businessKey")
-                .asText();
+                .asString("");
         for (int step = 0; step < CLERKS.size(); step++) {
             Map<String, String> query =
                     Map.of("processInstanceBusinessKey", number, "candidateGroup", GROUPS.get(step));
             String task = "task/"
-                    + call(user.as("auditor"), "task", query).at("/0/id").asText();
+                    + call(user.as("auditor"), "task", query).at("/0/id").asString("");
             call(user.as(CLERKS.get(step)), task + "/claim", Map.of());
             call(
                     user,

@@ -2,7 +2,6 @@ package org.chancery.perf.hostile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.perf.gate.RegistrationWorkload;
+import tools.jackson.databind.JsonNode;
 
 /** Sends malformed input to each operation of the OpenAPI description in turn, and to paths that it leaves out. */
 final class MalformedRequestGenerator {
@@ -126,11 +126,11 @@ final class MalformedRequestGenerator {
     private static void collectNames(JsonNode description, JsonNode node, List<String> names) {
         Stream.concat(
                         Stream.of(node),
-                        node.findValuesAsText("$ref").stream().map(reference -> description.at(reference.substring(1))))
+                        node.findValuesAsString("$ref").stream().map(reference -> description.at(reference.substring(1))))
                 .forEach(part -> {
-                    names.addAll(part.findValuesAsText("name"));
+                    names.addAll(part.findValuesAsString("name"));
                     part.findValues("properties")
-                            .forEach(members -> members.fieldNames().forEachRemaining(names::add));
+                            .forEach(members -> members.propertyNames().forEach(names::add));
                 });
     }
 

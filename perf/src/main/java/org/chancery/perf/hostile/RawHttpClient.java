@@ -2,7 +2,6 @@ package org.chancery.perf.hostile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
+import tools.jackson.databind.JsonNode;
 
 /** An HTTP client with its own source address and cookies, which also sends invalid requests. Not thread-safe. */
 final class RawHttpClient {

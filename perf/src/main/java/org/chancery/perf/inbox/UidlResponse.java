@@ -1,7 +1,5 @@
 package org.chancery.perf.inbox;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** A parsed console response: Vaadin's changes to the nodes of a page (UIDL). */
 final class UidlResponse {
@@ -26,22 +26,22 @@ final class UidlResponse {
             JsonNode parsed =
                     JsonCodec.JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
             json = parsed.isArray() ? parsed.path(0) : parsed;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("the response is not a page", e);
         }
         for (JsonNode change : json.path("changes")) {
-            int node = change.path("node").asInt();
+            int node = change.path("node").asInt(0);
             values.computeIfAbsent(node, any -> new HashMap<>())
-                    .put(change.path("key").asText(), change.path("value").asText());
+                    .put(change.path("key").asString(""), change.path("value").asString(""));
             change.path("addNodes")
                     .forEach(child -> children.computeIfAbsent(node, any -> new ArrayList<>())
-                            .add(child.asInt()));
+                            .add(child.asInt(0)));
         }
     }
 
     /** Returns a counter that the next request must echo. */
     int counter(String name) {
-        return json.path(name).asInt();
+        return json.path(name).asInt(0);
     }
 
     /** Finds the nodes whose tag, attribute or property of this name starts with the prefix. */

@@ -1,17 +1,16 @@
 package org.chancery.processes.comparison;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Mutates a form. */
 final class JsonModelMutator implements ModelMutator {
@@ -26,8 +25,9 @@ final class JsonModelMutator implements ModelMutator {
     private final Random random;
     private final List<Member> members = new ArrayList<>();
 
-    JsonModelMutator(String text, Random random) throws JsonProcessingException {
-        this.root = new ObjectMapper().readTree(text);
+    JsonModelMutator(String text, Random random) {
+        this.root = JsonMapper.builderWithJackson2Defaults()
+.build().readTree(text);
         this.random = random;
         collect(root);
     }
@@ -62,7 +62,7 @@ final class JsonModelMutator implements ModelMutator {
             return new Mutation("extended " + what, false);
         } else if (value.isNull() || value.isArray()) {
             return mutate();
-        } else if (random.nextBoolean() && !value.asText().equals("false")) {
+        } else if (random.nextBoolean() && !value.asString().equals("false")) {
             owner.remove(name);
             return new Mutation("removed " + what, COSMETIC.contains(name));
         } else if (value.isBoolean()) {
@@ -70,7 +70,7 @@ final class JsonModelMutator implements ModelMutator {
         } else if (value.isNumber()) {
             owner.put(name, value.asLong() + 1);
         } else {
-            owner.put(name, value.asText() + "x");
+            owner.put(name, value.asString() + "x");
         }
         return new Mutation("changed " + what, COSMETIC.contains(name));
     }
@@ -88,7 +88,7 @@ final class JsonModelMutator implements ModelMutator {
             return node.toString();
         }
         List<String> written = new ArrayList<>();
-        node.properties().forEach(one -> written.add(new TextNode(one.getKey()) + " : " + serialize(one.getValue())));
+        node.properties().forEach(one -> written.add(new StringNode(one.getKey()) + " : " + serialize(one.getValue())));
         Collections.shuffle(written, random);
         return "{" + String.join(",", written) + "}";
     }

@@ -2,8 +2,6 @@ package org.chancery.processes.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -37,10 +35,14 @@ import org.operaton.bpm.model.bpmn.Bpmn;
 import org.operaton.bpm.model.bpmn.BpmnModelInstance;
 import org.operaton.bpm.model.bpmn.instance.FlowElement;
 import org.operaton.bpm.model.bpmn.instance.FlowNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 class BusinessRegistrationBundleTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
 
     private final ServiceBundle bundle =
             ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock());
@@ -111,7 +113,7 @@ class BusinessRegistrationBundleTest {
         for (String file : bundle.resources().keySet()) {
             if (file.endsWith(".form")) {
                 JsonNode form = JSON.readTree(bundle.resources().get(file));
-                assertThat(form.path("id").asText()).isEqualTo(file.replace(".form", ""));
+                assertThat(form.path("id").asString()).isEqualTo(file.replace(".form", ""));
                 assertFieldsDescribed(form, file, english);
             }
         }
@@ -119,10 +121,10 @@ class BusinessRegistrationBundleTest {
 
     private static void assertFieldsDescribed(JsonNode node, String file, Properties texts) {
         for (JsonNode component : node.path("components")) {
-            String key = component.path("key").asText(component.path("path").asText(""));
+            String key = component.path("key").asString(component.path("path").asString(""));
             if (!key.isEmpty()) {
                 assertThat(texts.keySet()).as(file).contains("field." + key);
-                assertThat(component.path("properties").path("privacy").asText())
+                assertThat(component.path("properties").path("privacy").asString())
                         .as("%s %s", file, key)
                         .isIn("personal", "public");
                 component
@@ -130,7 +132,7 @@ class BusinessRegistrationBundleTest {
                         .forEach(option -> assertThat(texts.keySet())
                                 .as(file)
                                 .contains("option." + key + "."
-                                        + option.path("value").asText()));
+                                        + option.path("value").asString()));
             }
             assertFieldsDescribed(component, file, texts);
         }
@@ -207,10 +209,10 @@ class BusinessRegistrationBundleTest {
     private static void collectSubjects(JsonNode node, Map<String, Set<String>> into) {
         for (JsonNode component : node.path("components")) {
             JsonNode properties = component.path("properties");
-            if (properties.path("privacy").asText().equals("personal")
+            if (properties.path("privacy").asString().equals("personal")
                     && !component.path("readonly").asBoolean()) {
-                into.computeIfAbsent(properties.path("subject").asText("applicant"), k -> new TreeSet<>())
-                        .add(component.path("key").asText(component.path("path").asText()));
+                into.computeIfAbsent(properties.path("subject").asString("applicant"), k -> new TreeSet<>())
+                        .add(component.path("key").asString(component.path("path").asString()));
             } else {
                 collectSubjects(component, into);
             }
@@ -219,10 +221,10 @@ class BusinessRegistrationBundleTest {
 
     private static void collectPrivacy(JsonNode node, Map<String, Set<String>> into) {
         for (JsonNode component : node.path("components")) {
-            String key = component.path("key").asText(component.path("path").asText(""));
+            String key = component.path("key").asString(component.path("path").asString(""));
             if (!key.isEmpty()) {
                 into.computeIfAbsent(key, k -> new TreeSet<>())
-                        .add(component.path("properties").path("privacy").asText());
+                        .add(component.path("properties").path("privacy").asString());
             }
             collectPrivacy(component, into);
         }

@@ -1,8 +1,5 @@
 package org.chancery.engine.conformance;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.chancery.engine.spi.conformance.CheckerFinding;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A checker's statement that an ended case followed its model, or where it did not. A key holder signs
@@ -23,7 +24,8 @@ public record CaseCertificate(String origin, long size, String root, CaseConform
 
     private static final int VERSION = 1;
     private static final CheckerFindingFormatter MESSAGES = new CheckerFindingFormatter(Locale.ENGLISH);
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+.build();
 
     public CaseCertificate {
         if (result.lastLeaf() >= size) {
@@ -71,7 +73,7 @@ public record CaseCertificate(String origin, long size, String root, CaseConform
         }
         try {
             return JSON.writeValueAsString(members).getBytes(StandardCharsets.UTF_8);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("cannot serialise the certificate", e);
         }
     }

@@ -1,10 +1,5 @@
 package org.chancery.engine.conformance;
 
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +17,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.InflaterInputStream;
 import org.chancery.engine.api.value.CaseValueCodec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The parts of a record's public canonical JSON that the checker reads. Ambiguous input is rejected: duplicate keys,
@@ -34,14 +35,15 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, List<
     /** The supported record versions. They do not differ in anything that the checker reads. */
     private static final Set<Object> VERSIONS = Set.of(2, 3);
 
-    private static final ObjectMapper JSON = JsonMapper.builder()
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     /** Parses input that other tools might accept as a record. */
-    private static final ObjectMapper LENIENT = new ObjectMapper();
+    private static final ObjectMapper LENIENT = JsonMapper.builderWithJackson2Defaults()
+.build();
 
     /** Excludes spaces, control characters and lone surrogates, which are altered in signed lists. */
     private static final Pattern CASE_NAME = Pattern.compile("(?U)\\p{Graph}{1,200}");
@@ -73,7 +75,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, List<
         Map<String, Object> members;
         try {
             members = JSON.readValue(publicPart, OBJECT);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new UnreadableException("not an unambiguous JSON object", e, casesIn(publicPart));
         }
         if (members == null || members.get("v") == null || !VERSIONS.contains(members.get("v"))) {
@@ -135,7 +137,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, List<
     private static Set<String> casesIn(byte[] publicPart) {
         try {
             return cases(LENIENT.readValue(publicPart, OBJECT));
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return Set.of();
         }
     }

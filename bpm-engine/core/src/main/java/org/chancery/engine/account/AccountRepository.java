@@ -1,11 +1,6 @@
 package org.chancery.engine.account;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.util.Comparator;
@@ -22,6 +17,9 @@ import org.chancery.engine.spi.privacy.PersonalFieldCipher;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Accesses {@code CH_ACCOUNT}. An account is encrypted with a key of its own, and its profile also with the person's key,
@@ -32,9 +30,9 @@ import org.chancery.ledger.SubjectKeyStore;
  */
 final class AccountRepository {
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .registerModules(new Jdk8Module(), new JavaTimeModule())
-            .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
+.build();
     private static final Profile NO_PROFILE = Profile.unverified(Map.of());
     private static final int INDEX_BATCH_SIZE = 1_000;
 
@@ -198,7 +196,7 @@ final class AccountRepository {
                 keys.findCached(keyId).flatMap(key -> PersonalFieldCipher.decrypt(key, keyId, "account", ciphertext));
         try {
             return json.isEmpty() ? Optional.empty() : Optional.of(JSON.readValue(json.get(), type));
-        } catch (JsonProcessingException e) { // omit the cause, whose message quotes the account
+        } catch (JacksonException e) { // omit the cause, whose message quotes the account
             throw new EngineException.Failed("a stored account cannot be read", null);
         }
     }

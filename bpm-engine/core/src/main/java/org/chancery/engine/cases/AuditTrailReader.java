@@ -2,8 +2,6 @@ package org.chancery.engine.cases;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +23,8 @@ import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 
 /** Reads a case's transitions from the ledger. Leaves are immutable, so parsed records are cached. */
 final class AuditTrailReader {
@@ -143,7 +143,7 @@ final class AuditTrailReader {
                 transition.text("element"),
                 names.getOrDefault(transition.text("element"), ""),
                 record.actor(),
-                transition.header().path("actor").path("org").asText(""),
+                transition.header().path("actor").path("org").asString(""),
                 details);
     }
 }

@@ -1,8 +1,5 @@
 package org.chancery.engine.cases;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -11,6 +8,10 @@ import java.util.SortedMap;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.ledger.Sha256;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Identifies a retried submission and verifies that its content is the same. The caller's key is stored only as a hash,
@@ -22,7 +23,8 @@ public final class IdempotencyKey {
 
     private static final int MAX_KEY_LENGTH = 255;
     private static final ObjectMapper JSON =
-            new ObjectMapper().configure(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, true);
+            JsonMapper.builderWithJackson2Defaults().configure(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, true)
+.build();
 
     private final byte[] secret;
     private final byte[] submission;
@@ -40,7 +42,7 @@ public final class IdempotencyKey {
         try {
             byte[] submission = JSON.writeValueAsBytes(List.of(applicant.personId(), service, entered));
             return new IdempotencyKey(secret(actor, clientKey), submission);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new InvalidInput("", "field.text", Map.of());
         }
     }

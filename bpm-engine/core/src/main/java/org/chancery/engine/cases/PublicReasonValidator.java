@@ -2,8 +2,6 @@ package org.chancery.engine.cases;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.privacy.PublicReasonFormat;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Validates reasons, which are stored permanently in the ledger as plaintext. It cannot detect every name, so it
@@ -66,14 +66,14 @@ public final class PublicReasonValidator {
     /** Returns the value and, for a JSON list of persons, each string in it. */
     private static List<String> texts(String value) {
         List<String> texts = new ArrayList<>(List.of(value));
-        parseArray(value).ifPresent(list -> list.forEach(entry -> entry.forEach(member -> texts.add(member.asText()))));
+        parseArray(value).ifPresent(list -> list.forEach(entry -> entry.forEach(member -> texts.add(member.asString("")))));
         return texts;
     }
 
     private static Optional<JsonNode> parseArray(String value) {
         try {
             return Optional.of(JSON.readTree(value)).filter(JsonNode::isArray);
-        } catch (JsonProcessingException notJson) {
+        } catch (JacksonException notJson) {
             return Optional.empty();
         }
     }

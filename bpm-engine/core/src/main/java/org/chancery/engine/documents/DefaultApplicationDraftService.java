@@ -1,8 +1,5 @@
 package org.chancery.engine.documents;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,12 +18,17 @@ import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.privacy.JointKey;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Stores application drafts in {@code CH_APPLICATION_DRAFT}. The service's key is encrypted with the values. */
 public final class DefaultApplicationDraftService implements ApplicationDraftService {
 
     private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+.build();
 
     /** The key store remembers every erased key, so new drafts are limited more tightly than saves. */
     private static final int NEW_DRAFTS_PER_HOUR = 10;
@@ -154,7 +156,7 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
             try {
                 Content content = JSON.readValue(json, Content.class);
                 return new StoredDraft(keyId, new Draft(content.service(), content.values(), expiresAt));
-            } catch (IOException e) { // not chained, because its message quotes user input
+            } catch (JacksonException e) { // not chained, because its message quotes user input
                 throw new EngineException.Failed("the application " + keyId + " cannot be read", null);
             }
         });

@@ -4,7 +4,6 @@ import static org.chancery.engine.api.json.JsonCodec.JSON;
 import static org.chancery.engine.documents.CaseDocumentStore.SALT_BYTES;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.Arrays;
@@ -27,6 +26,7 @@ import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.core.JacksonException;
 
 /** Reads and decrypts the parts that the {@link DocumentContentStore} has written. */
 public record DocumentContentReader(
@@ -91,8 +91,8 @@ public record DocumentContentReader(
                 .orElseThrow(() -> new EngineException.Failed(failure, null));
         try {
             return Base64.getDecoder()
-                    .decode(JSON.readTree(part.withheld()).path("0").path(PATH).asText());
-        } catch (IOException e) {
+                    .decode(JSON.readTree(part.withheld()).path("0").path(PATH).asString(""));
+        } catch (JacksonException e) {
             throw new EngineException.Failed(failure, e);
         }
     }

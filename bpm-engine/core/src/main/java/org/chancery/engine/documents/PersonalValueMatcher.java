@@ -1,6 +1,5 @@
 package org.chancery.engine.documents;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
+import tools.jackson.databind.JsonNode;
 
 /** Finds personal values from forms (names, numbers, addresses) in free text. */
 final class PersonalValueMatcher {
@@ -24,7 +24,7 @@ final class PersonalValueMatcher {
     }
 
     private static Stream<String> members(String entry) {
-        return JsonCodec.parse(entry).valueStream().filter(JsonNode::isTextual).map(JsonNode::asText);
+        return JsonCodec.parse(entry).valueStream().filter(JsonNode::isString).map(node -> node.asString(""));
     }
 
     /** Returns whether the text contains a complete value, ignoring case, width, spaces and punctuation. */

@@ -1,9 +1,5 @@
 package org.chancery.engine.documents;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.Arrays;
@@ -34,6 +30,11 @@ import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.task.DefaultUserTaskService;
 import org.chancery.engine.task.UserTaskPermissions;
 import org.operaton.bpm.engine.OptimisticLockingException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores form drafts in {@code CH_DRAFT}: one row per task and person, with a JSON object of encrypted values by field
@@ -53,7 +54,8 @@ record TaskDraftStore(
     static final int BYTES_PER_PERMIT = 4096;
 
     private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+.build();
     private static final TypeReference<Map<String, byte[]>> CIPHERTEXT_MAP = new TypeReference<>() {};
 
     Optional<Draft> find(Actor actor, String taskId) {
@@ -168,7 +170,7 @@ record TaskDraftStore(
                     values.put(field.getKey(), JSON.readValue(plain.get(), Object.class));
                 }
             }
-        } catch (IOException e) { // not chained, because its message quotes user input
+        } catch (JacksonException e) { // not chained, because its message quotes user input
             throw new EngineException.Failed("the draft of task " + taskId + " cannot be read", null);
         }
         return Collections.unmodifiableMap(values);
@@ -212,7 +214,7 @@ record TaskDraftStore(
     static byte[] toJson(Object value) {
         try {
             return JSON.writeValueAsBytes(value);
-        } catch (IOException e) { // not chained, because its message may quote user input
+        } catch (JacksonException e) { // not chained, because its message may quote user input
             throw new IllegalArgumentException("a draft may contain only JSON values");
         }
     }

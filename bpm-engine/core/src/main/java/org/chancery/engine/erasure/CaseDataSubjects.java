@@ -2,8 +2,6 @@ package org.chancery.engine.erasure;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +24,8 @@ import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseSubjectIds;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The people whose personal fields or documents a case contains, and the keys that belong to each. */
 final class CaseDataSubjects {
@@ -93,12 +93,12 @@ final class CaseDataSubjects {
             }
             List<String> withheld = members.properties().stream()
                     .filter(member ->
-                            LONG_NUMBER.matcher(member.getValue().asText()).find())
+                            LONG_NUMBER.matcher(member.getValue().asString("")).find())
                     .map(Map.Entry::getKey)
                     .toList();
             members.remove(withheld);
             return members.isEmpty() ? Optional.empty() : Optional.of(JSON.writeValueAsString(members));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return Optional.empty(); // hide values that cannot be parsed
         }
     }

@@ -1,8 +1,5 @@
 package org.chancery.engine.inbox;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.sql.Connection;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -29,6 +26,9 @@ import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores users' inbox preferences: saved filters ({@code CH_FILTER}) and whether the next task opens automatically
@@ -37,7 +37,8 @@ import org.chancery.ledger.SubjectKeyStore;
  */
 final class InboxPreferenceStore {
 
-    private static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
     private static final String FIELD_NAME = "filter";
     private static final int MAX_JSON_LENGTH = 4000;
 
@@ -186,7 +187,7 @@ final class InboxPreferenceStore {
                 .map(text -> {
                     try {
                         return JSON.readValue(text, Content.class);
-                    } catch (JsonProcessingException e) { // not chained, because its message quotes the text
+                    } catch (JacksonException e) { // not chained, because its message quotes the text
                         throw new IllegalStateException("the filter " + stored.id() + " is not valid JSON");
                     }
                 });

@@ -2,8 +2,6 @@ package org.chancery.engine.inbox;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.util.List;
@@ -17,6 +15,8 @@ import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A blind index of the personal texts on task forms. Each token is 24 bits of an HMAC-SHA-256 under a random
@@ -82,8 +82,8 @@ final class PersonalDataBlindIndex {
             JsonNode entries = JSON.readTree(value);
             return field.items().stream()
                     .filter(item -> item.kind() == FormField.Kind.TEXT)
-                    .flatMap(item -> entries.findValuesAsText(item.key()).stream());
-        } catch (JsonProcessingException notAList) { // another form stored plain text under this key
+                    .flatMap(item -> entries.findValuesAsString(item.key()).stream());
+        } catch (JacksonException notAList) { // another form stored plain text under this key
             return Stream.empty();
         }
     }

@@ -1,6 +1,5 @@
 package org.chancery.engine.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.Leaf;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A message between cases, as recorded in the sender's ledger. Its name is public; the recipient and the fields appear
@@ -123,7 +123,7 @@ record CaseMessage(
                 .filter(one -> matches(one, RECEIVED, id) || matches(one, REJECTED, id))
                 .findFirst()
                 .orElseThrow(() -> new EngineException.Failed("no record contains the outcome of message " + id, null));
-        return Optional.ofNullable(recorded.members().path("reason").textValue());
+        return Optional.ofNullable(recorded.members().path("reason").stringValue(null));
     }
 
     private static boolean matches(ParsedTransition transition, String type, String id) {

@@ -110,7 +110,7 @@ final class NodeFactReader {
     }
 
     private Instant genesisTime() {
-        return Instant.parse(JsonCodec.parseRecord(ledger.leaf(0)).path("time").asText());
+        return Instant.parse(JsonCodec.parseRecord(ledger.leaf(0)).path("time").asString(""));
     }
 
     private static LocalDate toDay(Instant time) {

@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.model.ModelRevisionRef;
 import org.chancery.ledger.Ledger;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the leaf of a model's deployment by binary search. Records are in time order, apart from clock skew between
@@ -66,11 +66,11 @@ public final class DeploymentLeafFinder {
     }
 
     private static boolean isDeploymentOf(JsonNode record, ModelRevisionRef.DeployedVersion version) {
-        if (record.path("kind").asText().equals("deployment")) {
+        if (record.path("kind").asString("").equals("deployment")) {
             for (JsonNode transition : record.path("transitions")) {
-                if (transition.path("type").asText().equals("deployed")
-                        && transition.path("process").asText().equals(version.service())
-                        && transition.path("version").asInt() == version.version()) {
+                if (transition.path("type").asString("").equals("deployed")
+                        && transition.path("process").asString("").equals(version.service())
+                        && transition.path("version").asInt(0) == version.version()) {
                     return true;
                 }
             }
@@ -83,6 +83,6 @@ public final class DeploymentLeafFinder {
     }
 
     private static Instant time(JsonNode record) {
-        return Instant.parse(record.path("time").asText());
+        return Instant.parse(record.path("time").asString(""));
     }
 }

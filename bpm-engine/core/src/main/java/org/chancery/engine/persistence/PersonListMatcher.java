@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 import org.chancery.engine.spi.form.FormField;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Assigns a slot, and thus a subject key, to each entry when a list of persons is resubmitted.
@@ -138,8 +138,8 @@ final class PersonListMatcher {
     private static Map<String, String> texts(JsonNode entry) {
         Map<String, String> texts = new HashMap<>();
         for (Map.Entry<String, JsonNode> member : entry.properties()) {
-            String text = member.getValue().asText("").strip();
-            if (member.getValue().isTextual() && !text.isEmpty()) {
+            String text = member.getValue().asString("").strip();
+            if (member.getValue().isString() && !text.isEmpty()) {
                 texts.put(member.getKey(), text);
             }
         }

@@ -1,6 +1,5 @@
 package org.chancery.engine.persistence;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.chancery.engine.spi.cases.CaseSubjectIds;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.form.FormSchema;
+import tools.jackson.databind.JsonNode;
 
 /** The personal values in a submitted form, each with the subject whose key encrypts it. */
 public final class SubmittedPersonalData {

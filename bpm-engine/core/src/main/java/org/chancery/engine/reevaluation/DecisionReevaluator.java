@@ -65,9 +65,9 @@ public record DecisionReevaluator(
 
     private DecisionReevaluation reevaluate(
             RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables, Visibility visibility) {
-        String key = entry.members().path("decision").path("key").asText();
-        int version = entry.members().path("decision").path("version").asInt();
-        String hash = entry.members().path("decision").path("model").asText();
+        String key = entry.members().path("decision").path("key").asString("");
+        int version = entry.members().path("decision").path("version").asInt(0);
+        String hash = entry.members().path("decision").path("model").asString("");
         Map<String, Object> recorded = entry.decisionValues();
         Optional<DmnDecision> table = loadFile(key, version, hash)
                 .map(file -> DmnModel.parse(file).decisions().get(key));
@@ -115,7 +115,7 @@ public record DecisionReevaluator(
             DmnDecision decision, RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables) {
         Map<String, Object> recorded = entry.decisionValues();
         Instant time = Instant.parse(
-                entry.members().at("/decision/time").asText(entry.at().toString()));
+                entry.members().at("/decision/time").asString(entry.at().toString()));
         return Optional.ofNullable((DecisionOutcome) feel.compute(Set::of, variables.facts(), given -> {
                     DecisionOutcome outcome =
                             decision.evaluateWithRequirements(given, time).getLast();

@@ -1,6 +1,5 @@
 package org.chancery.engine.reevaluation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A recorded transition of a case, with the values that it commits to.
@@ -54,9 +54,9 @@ public record RecordedTransition(
             ParsedTransition transition = transitions.get(index);
             if (transition.inherited("case").equals(pseudonym)) {
                 JsonNode members = transition.members();
-                Instant at = Instant.parse(transition.header().path("time").asText());
+                Instant at = Instant.parse(transition.header().path("time").asString(""));
                 JsonNode model = members.has("model") ? members : transition.header();
-                int version = model.path("version").asInt();
+                int version = model.path("version").asInt(0);
                 result.add(new RecordedTransition(
                         leaf.index(), at, version, members, verifiedValues.getOrDefault(index, Map.of())));
             }
@@ -78,11 +78,11 @@ public record RecordedTransition(
 
     /** Returns a member's text, or an empty string if it is missing. */
     public String text(String member) {
-        return members.path(member).asText();
+        return members.path(member).asString("");
     }
 
     public String fact(String name) {
-        return members.path("facts").path(name).asText();
+        return members.path("facts").path(name).asString("");
     }
 
     /** Returns the names of the committed values. */

@@ -1,9 +1,9 @@
 package org.chancery.engine.rest;
 
-import static org.chancery.engine.api.json.JsonCodec.JSON;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,6 +22,9 @@ record RestRequestBody(JsonNode json) {
 
     /** Maximum size of a JSON body; forms are far smaller. */
     static final int MAX_BYTES = 512 * 1024;
+
+    /** Jackson 2, like Operaton: both must read the same values from a body. */
+    static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private static final Set<String> FORBIDDEN_TYPES = Set.of("object", "file", "bytes", "serializable");
 

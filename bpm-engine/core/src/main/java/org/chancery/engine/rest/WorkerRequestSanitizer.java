@@ -253,8 +253,8 @@ final class WorkerRequestSanitizer {
             return;
         }
         Object exact = switch (type) {
-            case "" -> CaseValueCodec.decode(value);
-            case "json" -> value.isTextual() ? CaseValueCodec.read(value.asText()) : CaseValueCodec.decode(value);
+            case "" -> decode(value);
+            case "json" -> value.isTextual() ? CaseValueCodec.read(value.asText()) : decode(value);
             case "double" -> CaseValues.parse(ValueKind.NUMBER, value.asText());
             case "string" ->
                 kind.isEmpty()
@@ -286,5 +286,9 @@ final class WorkerRequestSanitizer {
 
     private static String abbreviate(String name) {
         return name.length() <= 64 ? name : name.substring(0, 64) + "…";
+    }
+
+    private static Object decode(JsonNode value) {
+        return CaseValueCodec.decode(RestRequestBody.JSON.convertValue(value, Object.class));
     }
 }

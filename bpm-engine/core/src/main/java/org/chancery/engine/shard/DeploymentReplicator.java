@@ -60,7 +60,7 @@ final class DeploymentReplicator {
     }
 
     private static boolean isDeployment(Leaf leaf) {
-        return JsonCodec.parseRecord(leaf).path("kind").asText().equals("deployment");
+        return JsonCodec.parseRecord(leaf).path("kind").asString("").equals("deployment");
     }
 
     private synchronized boolean replicate(ShardReplica main, long index) {

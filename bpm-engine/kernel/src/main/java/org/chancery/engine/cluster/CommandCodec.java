@@ -2,16 +2,6 @@ package org.chancery.engine.cluster;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import java.io.IOException;
 import java.lang.reflect.Type;
 import java.time.Instant;
 import java.util.Arrays;
@@ -29,16 +19,23 @@ import org.chancery.engine.api.RecordId;
 import org.chancery.engine.api.identity.RequestTraceContext;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceRegistry;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Encodes commands and responses as JSON, for nodes on the same or adjacent releases. */
 final class CommandCodec {
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .registerModules(new Jdk8Module(), new JavaTimeModule())
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .setVisibility(PropertyAccessor.IS_GETTER, Visibility.NONE) // a record is its components only
+            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE)) // a record is its components only
             .disable(
-                    SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+                    DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS, DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+.build();
 
     private static final String INSTANT = "$instant";
 
@@ -70,7 +67,7 @@ final class CommandCodec {
     static Request decodeRequest(byte[] text) {
         try {
             return JSON.readValue(text, Request.class);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("cannot decode a forwarded command", e);
         }
     }
@@ -91,7 +88,7 @@ final class CommandCodec {
     private static Object decodeValue(JsonNode value, Type type) {
         try {
             return type == void.class ? null : JSON.treeToValue(value, JSON.constructType(type));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             // omit the cause: its message quotes the value, which may be personal data
             throw new IllegalArgumentException("a forwarded value is not a valid " + type.getTypeName());
         }
@@ -118,18 +115,18 @@ final class CommandCodec {
             }
             return new Response(
                     decodeValue(json.path("result"), resultType),
-                    json.required("size").asLong());
-        } catch (IOException e) {
+                    json.required("size").asLong(0));
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("cannot decode the response from another node", e);
         }
     }
 
     @SuppressWarnings("unchecked") // safe: the sender wrote this type
-    private static EngineException decodeError(JsonNode json) throws JsonProcessingException {
-        String code = json.path("code").asText();
+    private static EngineException decodeError(JsonNode json) {
+        String code = json.path("code").asString("");
         Map<String, Object> details =
                 (Map<String, Object>) fromJsonValue(JSON.treeToValue(json.path("details"), Map.class));
-        return switch (json.path("error").asText()) {
+        return switch (json.path("error").asString("")) {
             case "NoQuorum" -> new EngineException.NoQuorum(null);
             case "NotCurrent" -> new EngineException.NotCurrent(null);
             case "DiskFull" -> new EngineException.DiskFull(null);
@@ -216,7 +213,7 @@ final class CommandCodec {
     private static byte[] toBytes(Object message) {
         try {
             return JSON.writeValueAsBytes(message);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("cannot encode a command", e);
         }
     }

@@ -2,9 +2,6 @@ package org.chancery.engine.cluster;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -20,6 +17,8 @@ import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * Compares state hashes across a cluster. Each standby sends its recent hashes to the leader, which responds with its
@@ -118,17 +117,13 @@ public final class StateHashExchange {
     }
 
     private byte[] encode() {
-        try {
             return JSON.writeValueAsBytes(new Message(members.self(), localStates.get()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static Message decode(byte[] text) {
         try {
             return JSON.readValue(text, new TypeReference<>() {});
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new LedgerException.Unavailable("another node's state cannot be read", e);
         }
     }

@@ -1,6 +1,5 @@
 package org.chancery.engine.gate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +19,7 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Salt;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Recovers a record's committed values and their salts from its private part. Withheld facts are stored there directly;
@@ -61,7 +61,7 @@ public final class CommittedValueResolver {
             JsonNode set = transitions.get(number).members().path("set");
             for (String name :
                     set.propertyStream().map(Map.Entry::getKey).sorted().toList()) {
-                String commitment = set.get(name).asText();
+                String commitment = set.get(name).asString("");
                 all.add(new CommittedValue(number, name, values.findDisclosure(number, name, commitment)));
             }
         }

@@ -2,7 +2,6 @@ package org.chancery.engine.recovery;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +17,8 @@ import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Decodes all row changes of a leaf: its row images, plus the markers that show it was applied. */
 final class LeafImageDecoder {
@@ -82,30 +83,30 @@ final class LeafImageDecoder {
     static String readKind(Leaf leaf) {
         try {
             JsonNode root = JSON.readTree(leaf.publicPart());
-            int version = root == null ? 0 : root.path("v").asInt();
+            int version = root == null ? 0 : root.path("v").asInt(0);
             if (version > LedgerRecordFactory.VERSION) {
                 throw LedgerDivergenceException.newerFormat(leaf.index());
             }
             if (root == null
                     || version != LedgerRecordFactory.VERSION
-                    || !root.path("kind").isTextual()) {
+                    || !root.path("kind").isString()) {
                 throw new IOException("it is not a record of version " + LedgerRecordFactory.VERSION);
             }
-            String kind = root.path("kind").asText();
+            String kind = root.path("kind").asString("");
             if (kind.equals("schema") || kind.equals("genesis")) {
                 root.path("transitions").forEach(transition -> requireSupportedSchema(leaf, transition));
             }
             return kind;
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw LedgerDivergenceException.unreadable(leaf.index(), e);
         }
     }
 
     private static void requireSupportedSchema(Leaf leaf, JsonNode transition) {
-        int version = transition.path("to").asInt();
+        int version = transition.path("to").asInt(0);
         if (transition.has("to")
                 && !SchemaVersions.BUNDLED.supports(
-                        version, transition.path("hash").asText())) {
+                        version, transition.path("hash").asString(""))) {
             throw LedgerDivergenceException.unknownSchema(leaf.index(), version);
         }
     }

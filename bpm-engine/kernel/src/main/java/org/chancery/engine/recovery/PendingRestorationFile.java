@@ -12,6 +12,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.integrity.RowRestoration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /** Stores an offline row restoration until the node runs again and records it in the ledger. */
 public final class PendingRestorationFile {
@@ -54,7 +55,7 @@ public final class PendingRestorationFile {
             Files.delete(file);
         } catch (EngineException rejected) {
             LOG.debug("The restoration cannot be recorded in the ledger yet", rejected);
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             LOG.error("The restoration was not recorded in the ledger: {} cannot be read and was moved aside", file, e);
             moveAside();
         }

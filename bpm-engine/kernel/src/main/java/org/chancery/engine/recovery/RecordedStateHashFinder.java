@@ -81,8 +81,8 @@ final class RecordedStateHashFinder {
         return new ParsedRecord(leaf)
                 .publicTransitions()
                 .filter(transition -> transition.type().equals(StateHash.TRANSITION_TYPE))
-                .filter(transition -> transition.members().path("size").asLong() == size)
+                .filter(transition -> transition.members().path("size").asLong(0) == size)
                 .findFirst()
-                .map(found -> new RecordedHash(found.header().path("node").asText(), found.text("hash")));
+                .map(found -> new RecordedHash(found.header().path("node").asString(""), found.text("hash")));
     }
 }

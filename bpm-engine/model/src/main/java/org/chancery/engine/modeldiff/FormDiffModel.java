@@ -1,13 +1,5 @@
 package org.chancery.engine.modeldiff;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,15 +10,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelXmlParser;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A form-js schema as a list of {@link ModelPart}: the form, then its components. Every value is a property of one. */
 final class FormDiffModel {
 
-    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
+    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(ModelXmlParser.MAX_DEPTH)
                             .build())
-                    .build())
+                    .build()).configureForJackson2()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
             .build();
@@ -54,7 +54,7 @@ final class FormDiffModel {
     static Optional<FormDiffModel> of(String file) {
         try {
             return Optional.of(JSON.readTree(file)).filter(JsonNode::isObject).map(FormDiffModel::new);
-        } catch (JsonProcessingException | NumberFormatException unreadable) {
+        } catch (JacksonException | NumberFormatException unreadable) {
             return Optional.empty();
         }
     }
@@ -86,7 +86,7 @@ final class FormDiffModel {
                 value.properties()
                         .forEach(inner -> addProperty(part, name + "/", name + "." + inner.getKey(), inner.getValue()));
             } else if (name.equals("id") && part.parent != null) {
-                componentIds.put(part, value.asText());
+                componentIds.put(part, value.asString(""));
             } else if (part.parent != null || !TOOL_METADATA.contains(name)) {
                 addProperty(part, "", name, value);
             }
@@ -101,13 +101,13 @@ final class FormDiffModel {
     private void readComponents(JsonNode list, ModelPart parent) {
         String row = "";
         for (JsonNode component : list) {
-            String key = component.path("key").asText(component.path("path").asText(""));
+            String key = component.path("key").asString(component.path("path").asString(""));
             String kind = !key.isEmpty() ? "field" : component.has("components") ? "fields" : "display";
-            ModelPart part = new ModelPart(key.isEmpty() ? component.path("id").asText("") : key, kind, parent);
+            ModelPart part = new ModelPart(key.isEmpty() ? component.path("id").asString("") : key, kind, parent);
             read(component, part);
             // the editor generates row names, so only the sharing of a row matters
             part.remove("layout/layout.row");
-            String currentRow = component.path("layout").path("row").asText("");
+            String currentRow = component.path("layout").path("row").asString("");
             if (!currentRow.isEmpty() && currentRow.equals(row)) {
                 part.add("/beside", ModelProperty.of("beside", "", true));
             }
@@ -145,8 +145,8 @@ final class FormDiffModel {
     /** Excludes expressions and templates, which could show data that the form does not ask for. */
     private static boolean isLiteral(JsonNode value) {
         return value.isValueNode()
-                && !value.asText().startsWith("=")
-                && !value.asText().contains("{{");
+                && !value.asString("").startsWith("=")
+                && !value.asString("").contains("{{");
     }
 
     private static boolean isListOfObjects(JsonNode value) {
@@ -158,12 +158,12 @@ final class FormDiffModel {
             return value.isNumber()
                     ? value.decimalValue().stripTrailingZeros().toString()
                     : JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("cannot serialise parsed JSON", e);
         }
     }
 
     private static String display(JsonNode value) {
-        return value.isValueNode() ? value.asText() : value.toString();
+        return value.isValueNode() ? value.asString("null") : value.toString();
     }
 }

@@ -1,7 +1,5 @@
 package org.chancery.engine.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletContextListener;
@@ -27,6 +25,9 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.cases.CaseServicesFixture;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Operaton's REST API on a free port, with a client. A request header replaces authentication. */
 public final class RestServerFixture implements AutoCloseable {
@@ -55,7 +56,8 @@ public final class RestServerFixture implements AutoCloseable {
             Map.entry("twin-worker", new Actor("p-twin", "twin", Set.of(Role.CLERK), Set.of("twin-worker"))),
             Map.entry("lent", LENT));
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Tomcat tomcat = new Tomcat();

@@ -3,7 +3,6 @@ package org.chancery.engine.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +20,7 @@ import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that a checker failure is reported for the affected case and leads to no unfounded verdicts. */
 class CheckerFailureTest {
@@ -188,7 +188,7 @@ class CheckerFailureTest {
             }
             records.set((int) failing.getFirst().index(), forger.toBytes().getFirst());
             LedgerConformance checker = read(texts(IllegalStateException::new), records);
-            String name = record.get("case").asText();
+            String name = record.get("case").asString();
             assertThat(checker.result(name).orElseThrow().findings())
                     .as(broken)
                     .singleElement()
@@ -201,7 +201,7 @@ class CheckerFailureTest {
     void anotherCaseOfTheSameRecordIsChecked() throws Exception {
         List<byte[]> records = genuineRecords();
         ObjectNode first = new RecordForger(failing).records().get(1);
-        String failed = first.get("case").asText();
+        String failed = first.get("case").asString();
         RecordForger plain = new RecordForger(idle);
         ObjectNode second = plain.records().getFirst();
         Set<String> places = second.properties().stream().map(Map.Entry::getKey).collect(Collectors.toSet());
@@ -218,7 +218,7 @@ class CheckerFailureTest {
         records.set((int) idle.getFirst().index(), second.toString().getBytes(StandardCharsets.UTF_8));
         LedgerConformance checker = read(texts(IllegalStateException::new), records);
         assertThat(checker.result(failed).orElseThrow().deviations()).isEmpty();
-        assertThat(checker.result(second.get("case").asText()).orElseThrow().verdict())
+        assertThat(checker.result(second.get("case").asString()).orElseThrow().verdict())
                 .isEqualTo(Verdict.CONFORMANT);
     }
 }

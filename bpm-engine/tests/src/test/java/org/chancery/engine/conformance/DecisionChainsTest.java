@@ -2,8 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Tests that decisions pass results on as in the engine: within one evaluation, and only from matched rules. */
 class DecisionChainsTest {
@@ -100,14 +100,14 @@ class DecisionChainsTest {
         List<Leaf> before = fixture.leaves();
         RecordForger made = new RecordForger(fixture.run("twice", Map.of("x", 7)));
         assertThat(made.decisions())
-                .extracting(recorded -> recorded.get("key").asText())
+                .extracting(recorded -> recorded.get("key").asString())
                 .containsExactly("base", "risk", "fee", "base", "risk", "fee");
         assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes())
                         .findings())
                 .isEmpty();
         ArrayNode recorded = (ArrayNode) made.records().getLast().get("transitions");
         for (int at = recorded.size() - 1; at >= 0; at--) {
-            if (recorded.get(at).at("/decision/key").asText().equals("risk")) {
+            if (recorded.get(at).at("/decision/key").asString().equals("risk")) {
                 recorded.remove(at);
                 break;
             }

@@ -2,9 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -26,11 +23,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the rules for recording a deviation: two people, at least one of them an auditor, and one reason. */
 class DeviationRecordCheckerTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
     private static final String REASON = "The approval was given on paper; the file holds it.";
 
     private static List<byte[]> output;
@@ -60,11 +62,11 @@ class DeviationRecordCheckerTest {
             files = fixture.files();
         }
         ObjectNode last = (ObjectNode) JSON.readTree(output.getLast());
-        caseName = last.get("case").asText();
+        caseName = last.get("case").asString();
         for (byte[] one : output) {
             ObjectNode record = (ObjectNode) JSON.readTree(one);
-            if (founder == null && record.path("case").asText().equals(caseName)) {
-                founder = record.path("actor").path("key").asText();
+            if (founder == null && record.path("case").asString().equals(caseName)) {
+                founder = record.path("actor").path("key").asString();
             }
         }
     }
@@ -74,7 +76,7 @@ class DeviationRecordCheckerTest {
     void actorCannotConfirmTheirOwnDeviation() throws Exception {
         String actor = JSON.readTree(output.get((int) deviation.leaf()))
                 .at("/actor/key")
-                .asText();
+                .asString();
         assertThat(actor).isNotEmpty();
         long proposal = propose("admin", "ADMINISTRATOR");
         confirm(actor, "AUDITOR", proposal);
@@ -144,7 +146,7 @@ class DeviationRecordCheckerTest {
                 .put("ground", REASON);
         change.accept(step);
         if (step.has("drop")) {
-            record.remove(step.remove("drop").asText());
+            record.remove(step.remove("drop").asString());
         }
         return append(record.toString().getBytes(StandardCharsets.UTF_8));
     }
@@ -178,10 +180,10 @@ class DeviationRecordCheckerTest {
         String certificate = checker.pollEndedCases("log", new TreeHead(records.size(), new Hash(new byte[32])))
                 .getFirst()
                 .json();
-        assertThat(JSON.readTree(certificate).get("verdict").asText()).isEqualTo("recorded");
-        assertThat(JSON.readTree(certificate).at("/recorded/0/details/ground").asText())
+        assertThat(JSON.readTree(certificate).get("verdict").asString()).isEqualTo("recorded");
+        assertThat(JSON.readTree(certificate).at("/recorded/0/details/ground").asString())
                 .isEqualTo(REASON);
-        assertThat(JSON.readTree(certificate).at("/deviations/0/code").asText()).isEqualTo(deviation.code());
+        assertThat(JSON.readTree(certificate).at("/deviations/0/code").asString()).isEqualTo(deviation.code());
     }
 
     /** Each invalid confirmation is itself a deviation and leaves the original one open. */

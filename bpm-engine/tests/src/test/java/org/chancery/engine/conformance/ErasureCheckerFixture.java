@@ -2,9 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,11 +15,16 @@ import java.util.function.Consumer;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Feeds an ended case and then its erasure records, one at a time, to a conformance checker. */
 abstract class ErasureCheckerFixture {
 
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
     static final String CITIZEN = "key-of-a-citizen";
 
     static List<byte[]> caseRecords;
@@ -58,12 +60,12 @@ abstract class ErasureCheckerFixture {
             files = fixture.files();
         }
         ObjectNode last = (ObjectNode) JSON.readTree(caseRecords.getLast());
-        caseName = last.get("case").asText();
-        end = Instant.parse(last.get("time").asText());
+        caseName = last.get("case").asString();
+        end = Instant.parse(last.get("time").asString());
         for (byte[] one : caseRecords.reversed()) {
             ObjectNode record = (ObjectNode) JSON.readTree(one);
-            if (record.path("case").asText().equals(caseName)) {
-                applicant = record.path("actor").path("key").asText();
+            if (record.path("case").asString().equals(caseName)) {
+                applicant = record.path("actor").path("key").asString();
             }
         }
         assertThat(applicant).isNotBlank();
@@ -182,7 +184,7 @@ abstract class ErasureCheckerFixture {
 
     static void asApplicantRequest(ObjectNode step) {
         step.put("requestedBy", applicant);
-        if (step.path("type").asText().equals("erasure-requested")) {
+        if (step.path("type").asString().equals("erasure-requested")) {
             step.put("role", "APPLICANT").put("person", applicant);
         }
         putKeys(step, applicant);

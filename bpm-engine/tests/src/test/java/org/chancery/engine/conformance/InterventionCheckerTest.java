@@ -2,9 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,6 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that a manual intervention is one deviation, that the case continues, and that forgeries are reported. */
 class InterventionCheckerTest {
@@ -158,7 +158,7 @@ class InterventionCheckerTest {
     private static void change(RecordForger made, String type, Consumer<ObjectNode> forgery) {
         made.records()
                 .forEach(record -> record.get("transitions").forEach(json -> {
-                    if (json.get("type").asText().equals(type)) {
+                    if (json.get("type").asString().equals(type)) {
                         forgery.accept((ObjectNode) json);
                     }
                 }));
@@ -190,11 +190,10 @@ class InterventionCheckerTest {
         ObjectNode json = made.records().stream()
                 .flatMap(
                         record -> StreamSupport.stream(record.get("transitions").spliterator(), false))
-                .filter(at -> at.path("type").asText().equals(type)
-                        && at.path("element").asText().equals(element))
+                .filter(at -> at.path("type").asString().equals(type)
+                        && at.path("element").asString().equals(element))
                 .findFirst()
-                .orElseThrow()
-                .deepCopy();
+                .orElseThrow().deepCopy().asObject();
         return json.has("instance") ? json.put("instance", "forged") : json;
     }
 
@@ -204,8 +203,8 @@ class InterventionCheckerTest {
         for (int i = 0; i < records.size(); i++) {
             ArrayNode json = (ArrayNode) records.get(i).get("transitions");
             for (int at = 0; at < json.size(); at++) {
-                if (json.get(at).path("type").asText().equals(type)
-                        && json.get(at).path("element").asText().equals(element)) {
+                if (json.get(at).path("type").asString().equals(type)
+                        && json.get(at).path("element").asString().equals(element)) {
                     for (ObjectNode forgery : forgeries) {
                         json.insert(++at, forgery);
                     }
@@ -365,9 +364,9 @@ class InterventionCheckerTest {
         RecordForger nowhere = runMigration("nowhere", "set n 1", "migrate nowhere", "complete a");
         byte[] forged = (ProcessModelBuilder.of("nowhere", "", LONGER) + " ").getBytes(StandardCharsets.UTF_8);
         String hash = VerifiedModelCache.hash(forged);
-        String real = nowhere.records().getLast().get("model").asText();
+        String real = nowhere.records().getLast().get("model").asString();
         nowhere.records().stream()
-                .filter(record -> record.path("model").asText().equals(real))
+                .filter(record -> record.path("model").asString().equals(real))
                 .forEach(record -> record.put("model", hash));
         assertThat(codes(check(before, nowhere, forged).deviations()))
                 .as("a model that nobody deployed")
@@ -378,7 +377,7 @@ class InterventionCheckerTest {
         silent.records().forEach(record -> {
             ArrayNode kept = JsonNodeFactory.instance.arrayNode();
             record.get("transitions").forEach(json -> {
-                if (!json.get("type").asText().matches("migrated|moved")) {
+                if (!json.get("type").asString().matches("migrated|moved")) {
                     kept.add(json);
                 }
             });

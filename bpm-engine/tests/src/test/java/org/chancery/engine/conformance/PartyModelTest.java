@@ -2,7 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the checks of models with parties, their scenarios, and what witnesses make of the records. */
 class PartyModelTest {
@@ -171,9 +171,9 @@ class PartyModelTest {
         return forger.records().stream()
                 .filter(record -> record.path("transitions")
                         .valueStream()
-                        .anyMatch(step -> step.path("party").asText().equals(name)
-                                || step.path("type").asText().equals("completed")
-                                        && step.path("element").asText().equals(name)))
+                        .anyMatch(step -> step.path("party").asString().equals(name)
+                                || step.path("type").asString().equals("completed")
+                                        && step.path("element").asString().equals(name)))
                 .findFirst()
                 .orElseThrow();
     }

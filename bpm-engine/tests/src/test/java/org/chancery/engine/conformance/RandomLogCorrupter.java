@@ -1,10 +1,5 @@
 package org.chancery.engine.conformance;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,11 +8,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Corrupts a log at random: about one entry in ten is altered or moved. */
 final class RandomLogCorrupter {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
     private static final int ONE_IN = 10;
 
     private RandomLogCorrupter() {}
@@ -27,7 +29,7 @@ final class RandomLogCorrupter {
         List<String> hashes = new ArrayList<>();
         for (int leaf = 0; leaf < log.size(); leaf++) {
             ObjectNode record = (ObjectNode) JSON.readTree(log.get(leaf));
-            record.findValuesAsText("model").forEach(hashes::add);
+            record.findValuesAsString("model").forEach(hashes::add);
             if (random.nextInt(ONE_IN) == 0) {
                 corrupt(log, leaf, record, random);
             }
@@ -60,7 +62,7 @@ final class RandomLogCorrupter {
                 }
             }
         }
-        log.set(leaf, JSON.writer().with(JsonGenerator.Feature.ESCAPE_NON_ASCII).writeValueAsBytes(record));
+        log.set(leaf, JSON.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsBytes(record));
     }
 
     private static void replace(ArrayNode transitions, String member, String value) {

@@ -1,10 +1,5 @@
 package org.chancery.engine.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,11 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.chancery.ledger.Leaf;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Simulates a malicious leader by altering a case's records before they are checked. */
 final class RecordForger {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
 
     private final List<ObjectNode> records = new ArrayList<>();
     private final String founder;
@@ -25,7 +27,7 @@ final class RecordForger {
         for (Leaf leaf : leaves) {
             records.add((ObjectNode) JSON.readTree(leaf.publicPart()));
         }
-        founder = records.getFirst().path("actor").path("key").asText();
+        founder = records.getFirst().path("actor").path("key").asString();
     }
 
     List<ObjectNode> records() {
@@ -121,7 +123,7 @@ final class RecordForger {
                 .reduce((first, last) -> last)
                 .orElseThrow()
                 .get("instance")
-                .asText();
+                .asString();
         remove(at -> hasValue(at, "instance", tag), 0);
     }
 
@@ -130,7 +132,7 @@ final class RecordForger {
         List<ObjectNode> started = transitions().stream()
                 .filter(at -> hasValue(at, "type", "started") && hasValue(at, "element", element))
                 .toList();
-        started.get(1).put("scope", started.get(0).get("scope").asText());
+        started.get(1).put("scope", started.get(0).get("scope").asString());
     }
 
     private void changeDecision(String element, String[] words) {
@@ -145,7 +147,7 @@ final class RecordForger {
     }
 
     private static void backdate(ObjectNode record) {
-        Instant time = Instant.parse(record.get("time").asText()).minus(Duration.ofHours(2));
+        Instant time = Instant.parse(record.get("time").asString()).minus(Duration.ofHours(2));
         record.put("time", time.toString());
     }
 
@@ -160,7 +162,7 @@ final class RecordForger {
                 .filter(record -> {
                     for (JsonNode at : record.get("transitions")) {
                         if (hasValue(at, "element", element)
-                                && List.of(types).contains(at.get("type").asText())) {
+                                && List.of(types).contains(at.get("type").asString())) {
                             return true;
                         }
                     }
@@ -194,7 +196,7 @@ final class RecordForger {
     }
 
     private static boolean hasValue(JsonNode at, String member, String value) {
-        return at.path(member).asText().replace("#multiInstanceBody", "#").equals(value);
+        return at.path(member).asString().replace("#multiInstanceBody", "#").equals(value);
     }
 
     private void remove(Predicate<JsonNode> which, int limit) {

@@ -2,10 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +11,10 @@ import java.util.Random;
 import org.chancery.ledger.Leaf;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that, in a strictly sequential case, no reordering of records or transitions is accepted as conformant. */
 class RecordOrderPropertyTest {
@@ -102,7 +102,8 @@ class RecordOrderPropertyTest {
     private static String text(List<byte[]> records) throws IOException {
         StringBuilder text = new StringBuilder();
         for (byte[] record : records) {
-            text.append(new ObjectMapper().readTree(record).get("transitions")).append('\n');
+            text.append(JsonMapper.builderWithJackson2Defaults()
+.build().readTree(record).get("transitions")).append('\n');
         }
         return text.toString();
     }

@@ -2,7 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests that required decisions come from the same file and the same evaluation. */
 class RequiredDecisionsTest {
@@ -86,7 +86,7 @@ class RequiredDecisionsTest {
 
     private static ObjectNode decision(RecordForger forger, String key) {
         return forger.decisions().stream()
-                .filter(recorded -> recorded.get("key").asText().equals(key))
+                .filter(recorded -> recorded.get("key").asString().equals(key))
                 .findFirst()
                 .orElseThrow();
     }
@@ -123,8 +123,8 @@ class RequiredDecisionsTest {
     void unrecordedRequiredDecisionIsMissing() throws IOException {
         for (String key : List.of("risk", "bonus")) {
             CaseConformance result = runAndCheck(forger -> forger.records()
-                    .forEach(record -> record.get("transitions").elements().forEachRemaining(at -> {
-                        if (at.path("decision").path("key").asText().equals(key)) {
+                    .forEach(record -> record.get("transitions").forEach(at -> {
+                        if (at.path("decision").path("key").asString().equals(key)) {
                             ((ObjectNode) at).put("type", "status").remove("decision");
                         }
                     })));

@@ -2,8 +2,6 @@ package org.chancery.engine.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests which version of a process or decision an element's binding resolves to. */
 class VersionBindingTest {
@@ -159,7 +159,7 @@ class VersionBindingTest {
     /** Moves the transition of the file's other decision to the front and gives it a correct timestamp. */
     private static void putCorrectlyDatedFirst(ArrayNode deployed, String dated, Instant now) {
         assertThat(deployed).hasSize(2);
-        if (deployed.get(0).path("decision").asText().equals(dated)) {
+        if (deployed.get(0).path("decision").asString().equals(dated)) {
             deployed.add(deployed.remove(0));
         }
         ((ObjectNode) deployed.get(0)).put("at", now.toString());

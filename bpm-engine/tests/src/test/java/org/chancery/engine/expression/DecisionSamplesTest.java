@@ -158,7 +158,7 @@ class DecisionSamplesTest {
             })
     void restApiReturnsEveryKindOfValue(String file, String expected) throws Exception {
         String body = evaluate(file, "100").body();
-        assertThat(JsonCodec.parse(body).at("/0/r/value").asText()).as(body).isEqualTo(expected);
+        assertThat(JsonCodec.parse(body).at("/0/r/value").asString()).as(body).isEqualTo(expected);
     }
 
     @Test

@@ -413,7 +413,7 @@ class ControlFlowTest {
 
     private static void fail(String number, String topic) throws Exception {
         post(
-                "/external-task/" + office.fetch(number, topic).get(0).get("id").asText() + "/bpmnError",
+                "/external-task/" + office.fetch(number, topic).get(0).get("id").asString() + "/bpmnError",
                 "{\"workerId\":\"w\",\"errorCode\":\"no\"}");
     }
 

@@ -3,7 +3,6 @@ package org.chancery.engine.modeldiff;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.modeldiff.BpmnDiffTest.PROCESS;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +11,8 @@ import java.util.stream.IntStream;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.workbench.ModelDiffService.Change;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 class ModelFilesDiffTest {
 
@@ -79,7 +80,8 @@ class ModelFilesDiffTest {
                         before, before.with(Map.of("p.bpmn", ModelDiffFixture.applyEdits(PROCESS, "amr", "tax"))))
                 .getFirst();
 
-        ObjectMapper json = new ObjectMapper();
+        ObjectMapper json = JsonMapper.builderWithJackson2Defaults()
+.build();
         Change stored = json.readValue(json.writeValueAsString(change), Change.class);
 
         assertThat(stored).isEqualTo(change);

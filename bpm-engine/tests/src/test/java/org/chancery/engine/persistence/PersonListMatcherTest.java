@@ -3,8 +3,6 @@ package org.chancery.engine.persistence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +13,9 @@ import java.util.stream.Stream;
 import org.chancery.engine.persistence.PersonalFieldRepository.Decrypted;
 import org.chancery.engine.spi.form.FormSchema;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests resubmitted person lists: a matched person keeps their key, and no key passes to another person. */
 class PersonListMatcherTest {
@@ -33,7 +34,8 @@ class PersonListMatcherTest {
 
     private static SortedMap<Integer, String> match(SortedMap<Integer, Decrypted> stored, String... rows)
             throws Exception {
-        ObjectMapper json = new ObjectMapper();
+        ObjectMapper json = JsonMapper.builderWithJackson2Defaults()
+.build();
         List<JsonNode> read = new ArrayList<>();
         for (String row : rows) {
             read.add(json.readTree(row));

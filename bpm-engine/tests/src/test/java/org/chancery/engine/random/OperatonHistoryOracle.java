@@ -3,8 +3,6 @@ package org.chancery.engine.random;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -51,6 +49,9 @@ import org.operaton.bpm.engine.rest.dto.history.HistoricProcessInstanceDto;
 import org.operaton.bpm.engine.rest.dto.history.HistoricTaskInstanceDto;
 import org.operaton.bpm.engine.rest.dto.history.HistoricVariableInstanceDto;
 import org.operaton.bpm.engine.rest.dto.history.UserOperationLogEntryDto;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets Operaton write its own history of a node's commands, with its own producer, handler and SQL, into a separate
@@ -58,7 +59,8 @@ import org.operaton.bpm.engine.rest.dto.history.UserOperationLogEntryDto;
  */
 public final class OperatonHistoryOracle implements AutoCloseable {
 
-    private static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
 
     private final ProcessEngine node;
     private final HikariDataSource database = H2ConnectionPool.inMemory();

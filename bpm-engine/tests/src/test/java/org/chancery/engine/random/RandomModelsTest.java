@@ -2,7 +2,6 @@ package org.chancery.engine.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +30,7 @@ import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What deploys, runs (I8); what runs, verifies (I5), and has the history that Operaton would write. {@code ./chancery bench models} runs more seeds. */
 @EachDatabase

@@ -2,8 +2,6 @@ package org.chancery.engine.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +11,8 @@ import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that a decision's public record reveals nothing from which a withheld fact can be inferred. */
 class DecisionRecordsTest {
@@ -77,16 +77,17 @@ class DecisionRecordsTest {
                 .getRuntimeService()
                 .startProcessInstanceByKey("p", Map.of("barred", barred, "open", true, "amount", 7));
         Leaf last = ledger.leaf(ledger.head().size() - 1);
-        JsonNode transitions = new ObjectMapper().readTree(last.publicPart()).get("transitions");
+        JsonNode transitions = JsonMapper.builderWithJackson2Defaults()
+.build().readTree(last.publicPart()).get("transitions");
         return StreamSupport.stream(transitions.spliterator(), false)
-                .filter(transition -> transition.get("type").asText().equals("decision"))
+                .filter(transition -> transition.get("type").asString().equals("decision"))
                 .findFirst()
                 .orElseThrow();
     }
 
     private static String shape(JsonNode decision) {
         List<String> set = new ArrayList<>();
-        decision.path("set").fieldNames().forEachRemaining(set::add);
+        decision.path("set").propertyNames().forEach(set::add);
         return decision.get("decision") + " " + set;
     }
 
@@ -185,6 +186,6 @@ class DecisionRecordsTest {
                 "<variable name='fee' typeRef='integer'/><literalExpression id='l'><text>amount</text>"
                         + "</literalExpression>",
                 "");
-        assertThat(runDecision(true).get("decision").get("key").asText()).isEqualTo("d");
+        assertThat(runDecision(true).get("decision").get("key").asString()).isEqualTo("d");
     }
 }

@@ -2,9 +2,6 @@ package org.chancery.engine.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.zaxxer.hikari.HikariDataSource;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -22,6 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.runtime.Job;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 import org.operaton.bpm.engine.task.Task;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the records of real processes on a gated engine, and that they suffice to rebuild every row. */
 @EachDatabase
@@ -114,8 +114,9 @@ class ProcessReplicationTest {
         List<JsonNode> transitions = new ArrayList<>();
         List<String> kinds = new ArrayList<>();
         for (Leaf leaf : ledger.leaves(0, ledger.head().size())) {
-            JsonNode record = new ObjectMapper().readTree(leaf.publicPart());
-            kinds.add(record.get("kind").asText());
+            JsonNode record = JsonMapper.builderWithJackson2Defaults()
+.build().readTree(leaf.publicPart());
+            kinds.add(record.get("kind").asString());
             record.get("transitions").forEach(transition -> {
                 for (String common : List.of("case", "process", "version", "model")) {
                     if (record.has(common) && !transition.has(common)) {
@@ -127,7 +128,7 @@ class ProcessReplicationTest {
         }
         assertThat(kinds).startsWith("genesis", "barrier").contains("deployment", "business");
         JsonNode decision = transitions.stream()
-                .filter(t -> t.get("type").asText().equals("decision"))
+                .filter(t -> t.get("type").asString().equals("decision"))
                 .findFirst()
                 .orElseThrow();
         assertThat(decision.at("/decision/rules").toString()).isEqualTo("[\"r1\"]");
@@ -138,13 +139,13 @@ class ProcessReplicationTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(taken.at("/facts/fee").asInt()).isEqualTo(20);
-        assertThat(taken.get("process").asText()).isEqualTo("branches");
-        assertThat(taken.get("model").asText()).hasSize(43);
-        assertThat(transitions.stream().map(t -> t.get("type").asText()).distinct())
+        assertThat(taken.get("process").asString()).isEqualTo("branches");
+        assertThat(taken.get("model").asString()).hasSize(43);
+        assertThat(transitions.stream().map(t -> t.get("type").asString()).distinct())
                 .contains("started", "completed", "passed", "variable", "assigned", "decision", "deployed");
         assertThat(transitions.stream()
                         .filter(t -> t.has("case"))
-                        .map(t -> t.get("case").asText())
+                        .map(t -> t.get("case").asString())
                         .distinct())
                 .hasSize(1);
         String all = transitions.toString();

@@ -2,8 +2,6 @@ package org.chancery.engine.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.delegate.JavaDelegate;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that a record lists transitions in execution order, with a separate commitment for each value. */
 class TransitionOrderTest {
@@ -57,7 +57,8 @@ class TransitionOrderTest {
         node.configuration.getBeans().put("first", first);
         node.configuration.getBeans().put("second", second);
         node.engine.getRuntimeService().startProcessInstanceByKey("p", Map.of("x", 1, "y", 2));
-        return new ObjectMapper()
+        return JsonMapper.builderWithJackson2Defaults()
+.build()
                 .readTree(ledger.leaf(ledger.head().size() - 1).publicPart())
                 .get("transitions");
     }
@@ -66,10 +67,10 @@ class TransitionOrderTest {
         List<String> descriptions = new ArrayList<>();
         for (JsonNode transition : transitions) {
             List<String> set = new ArrayList<>();
-            transition.path("set").fieldNames().forEachRemaining(set::add);
-            descriptions.add(transition.get("type").asText() + " "
-                    + transition.path("element").asText() + String.join(",", set)
-                    + (transition.has("at") ? " at " + transition.get("at").asText() : ""));
+            transition.path("set").propertyNames().forEach(set::add);
+            descriptions.add(transition.get("type").asString() + " "
+                    + transition.path("element").asString() + String.join(",", set)
+                    + (transition.has("at") ? " at " + transition.get("at").asString() : ""));
         }
         return descriptions;
     }
@@ -102,7 +103,7 @@ class TransitionOrderTest {
                         "passed e",
                         "completed p");
         List<String> commitments = new ArrayList<>();
-        transitions.forEach(transition -> transition.path("set").forEach(value -> commitments.add(value.asText())));
+        transitions.forEach(transition -> transition.path("set").forEach(value -> commitments.add(value.asString())));
         assertThat(commitments)
                 .hasSize(6)
                 .doesNotHaveDuplicates()

@@ -51,14 +51,14 @@ class DeploymentRestTest {
                         + " targetNamespace='t'><process id='evil' isExecutable='true'><serviceTask id='t' camunda:class='java.lang.Runtime'/></process></definitions>";
         HttpResponse<String> rejected = deploy("analyst", "evil.bpmn", model);
         assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(403);
-        assertThat(json(rejected).path("problems").path(0).path("element").asText())
+        assertThat(json(rejected).path("problems").path(0).path("element").asString())
                 .isEqualTo("t");
-        assertThat(json(rejected).path("problems").path(0).path("reason").asText())
+        assertThat(json(rejected).path("problems").path(0).path("reason").asString())
                 .isEqualTo("model.class");
         assertThat(deploy("li", "evil.bpmn", model).statusCode()).isEqualTo(403);
         HttpResponse<String> good = deploy("analyst", "note_en.properties", "title=x");
         assertThat(good.statusCode()).as(good.body()).isEqualTo(200);
-        assertThat(json(good).path("id").asText()).isNotEmpty();
+        assertThat(json(good).path("id").asString()).isNotEmpty();
     }
 
     @ParameterizedTest
@@ -77,8 +77,8 @@ class DeploymentRestTest {
                 "title=x",
                 "--b\r\nContent-Disposition: form-data; " + part + "\r\n\r\n" + content + "\r\n");
         assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(403);
-        assertThat(json(rejected).path("reason").asText()).isEqualTo("rest.deployment-part");
-        assertThat(json(rejected).path("message").asText()).contains("'" + name + "'", "Nothing was deployed");
+        assertThat(json(rejected).path("reason").asString()).isEqualTo("rest.deployment-part");
+        assertThat(json(rejected).path("message").asString()).contains("'" + name + "'", "Nothing was deployed");
         assertThat(fixture.engine.getRepositoryService().createDeploymentQuery().count())
                 .isEqualTo(before);
     }
@@ -93,10 +93,10 @@ class DeploymentRestTest {
                         + "--b\r\nContent-Disposition: form-data; name=\"enable-duplicate-filtering\"\r\n\r\ntrue\r\n"
                         + "--b\r\nContent-Disposition: form-data; name=\"deploy-changed-only\"\r\n\r\nfalse\r\n");
         assertThat(deployed.statusCode()).as(deployed.body()).isEqualTo(200);
-        assertThat(json(deployed).path("source").asText()).isEqualTo("s");
+        assertThat(json(deployed).path("source").asString()).isEqualTo("s");
         HttpResponse<String> other = server.call("analyst", "POST", "/deployment/create", "{}");
         assertThat(other.statusCode()).isEqualTo(415);
-        assertThat(json(other).path("reason").asText()).isEqualTo("rest.not-multipart");
+        assertThat(json(other).path("reason").asString()).isEqualTo("rest.not-multipart");
     }
 
     private static HttpResponse<String> deploy(String user, String file, String content) throws Exception {

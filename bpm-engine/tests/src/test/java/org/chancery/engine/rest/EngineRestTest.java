@@ -2,7 +2,6 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests Operaton's REST API over HTTP, as workers and tools call it. */
 @EachDatabase
@@ -57,50 +57,50 @@ class EngineRestTest {
     @Test
     void applicationIsSubmittedOnceHoweverOftenItIsSent() throws Exception {
         JsonNode first = json(start("once"));
-        assertThat(first.path("businessKey").asText()).startsWith("LICENCE-");
+        assertThat(first.path("businessKey").asString()).startsWith("LICENCE-");
         assertThat(first.path("ended").asBoolean()).isFalse();
         assertThat(json(start("once"))).isEqualTo(first);
         assertThat(json(start("other")).path("id")).isNotEqualTo(first.path("id"));
         HttpResponse<String> reused = start("once", "别的公司");
         assertThat(reused.statusCode()).isEqualTo(409);
-        assertThat(json(reused).path("reason").asText()).isEqualTo("case.key-used");
-        assertThat(json(reused).path("message").asText())
-                .contains(first.path("businessKey").asText());
+        assertThat(json(reused).path("reason").asString()).isEqualTo("case.key-used");
+        assertThat(json(reused).path("message").asString())
+                .contains(first.path("businessKey").asString());
         JsonNode instance = json(
-                call("admin", "GET", "/process-instance/" + first.path("id").asText(), ""));
+                call("admin", "GET", "/process-instance/" + first.path("id").asString(), ""));
         assertThat(instance.path("businessKey")).isEqualTo(first.path("businessKey"));
         // personal fields do not become variables through this entry point either
         JsonNode variables = json(
-                call("admin", "GET", "/process-instance/" + first.path("id").asText() + "/variables", ""));
+                call("admin", "GET", "/process-instance/" + first.path("id").asString() + "/variables", ""));
         assertThat(variables.has("company")).isTrue();
         assertThat(variables.has("citizen")).isFalse();
     }
 
     @Test
     void taskCompletionEnforcesItsRulesAndForm() throws Exception {
-        String instance = json(start("duties")).path("id").asText();
+        String instance = json(start("duties")).path("id").asString();
         String task = json(call("admin", "GET", "/task?processInstanceId=" + instance, ""))
                 .path(0)
                 .path("id")
-                .asText();
+                .asString();
         HttpResponse<String> foreign = call("zhao", "POST", "/task/" + task + "/claim", "{\"userId\":\"p-zhao\"}");
         assertThat(foreign.statusCode()).isEqualTo(403);
-        assertThat(json(foreign).path("reason").asText()).isEqualTo("task.other-department");
-        assertThat(json(foreign).path("message").asText()).contains("amr");
+        assertThat(json(foreign).path("reason").asString()).isEqualTo("task.other-department");
+        assertThat(json(foreign).path("message").asString()).contains("amr");
         assertThat(call("admin", "POST", "/task/" + task + "/complete", "{}").statusCode())
                 .isEqualTo(403);
         assertThat(call("li", "POST", "/task/" + task + "/claim", "{}").statusCode())
                 .isEqualTo(204);
         HttpResponse<String> late = call("wang", "POST", "/task/" + task + "/complete", verdict("grant"));
         assertThat(late.statusCode()).isEqualTo(409);
-        assertThat(json(late).path("details").path("by").asText()).isEqualTo("p-li");
+        assertThat(json(late).path("details").path("by").asString()).isEqualTo("p-li");
         HttpResponse<String> unknown = call(
                 "li",
                 "POST",
                 "/task/" + task + "/complete",
                 "{\"variables\":{\"verdict\":{\"value\":\"grant\"},\"sly\":{\"value\":1}}}");
         assertThat(unknown.statusCode()).isEqualTo(400);
-        assertThat(json(unknown).path("problems").path(0).path("field").asText())
+        assertThat(json(unknown).path("problems").path(0).path("field").asString())
                 .isEqualTo("sly");
         assertThat(call("li", "POST", "/task/" + task + "/complete", verdict("grant"))
                         .statusCode())
@@ -124,17 +124,17 @@ class EngineRestTest {
     void unsupportedMembersAreRejected(String path, String body, String reason) throws Exception {
         HttpResponse<String> response = call("li", "POST", path, body);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
-        assertThat(json(response).path("reason").asText()).isEqualTo(reason);
-        assertThat(json(response).path("message").asText()).contains("Nothing was changed");
+        assertThat(json(response).path("reason").asString()).isEqualTo(reason);
+        assertThat(json(response).path("message").asString()).contains("Nothing was changed");
     }
 
     @Test
     void taskIsClaimedForTheCaller() throws Exception {
-        String instance = json(start("claims")).path("id").asText();
+        String instance = json(start("claims")).path("id").asString();
         String task = json(call("admin", "GET", "/task?processInstanceId=" + instance, ""))
                 .path(0)
                 .path("id")
-                .asText();
+                .asString();
         assertThat(call("li", "POST", "/task/" + task + "/claim", "{\"userId\":\"p-wang\"}")
                         .statusCode())
                 .isEqualTo(403);
@@ -155,13 +155,13 @@ class EngineRestTest {
                 .isPositive();
         assertThat(json(call("auditor", "GET", "/process-definition/key/licence/xml", ""))
                         .path("bpmn20Xml")
-                        .asText())
+                        .asString())
                 .contains("process id=\"licence\"");
         assertThat(json(call("admin", "GET", "/history/activity-instance/count", ""))
                         .path("count")
                         .asInt())
                 .isPositive();
-        assertThat(json(call("admin", "GET", "/version", "")).path("version").asText())
+        assertThat(json(call("admin", "GET", "/version", "")).path("version").asString())
                 .isNotEmpty();
         assertThat(call("admin", "GET", "/process-instance/none", "").statusCode())
                 .isEqualTo(404);
@@ -226,8 +226,8 @@ class EngineRestTest {
     void disabledEndpointsExplainWhy(String reason, String method, String path) throws Exception {
         HttpResponse<String> response = call("admin", method, path, "{}");
         assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
-        assertThat(json(response).path("reason").asText()).isEqualTo(reason);
-        assertThat(json(response).path("message").asText()).isNotEqualTo(reason).isNotBlank();
+        assertThat(json(response).path("reason").asString()).isEqualTo(reason);
+        assertThat(json(response).path("message").asString()).isNotEqualTo(reason).isNotBlank();
     }
 
     @ParameterizedTest
@@ -251,7 +251,7 @@ class EngineRestTest {
                     "{\"messageName\":\"m\",\"processVariables\":{\"a\":{\"value\":\"rO0AB\",\"type\":\"" + type
                             + "\"}}}");
             assertThat(response.statusCode()).isEqualTo(403);
-            assertThat(json(response).path("reason").asText()).isEqualTo("rest.java-objects");
+            assertThat(json(response).path("reason").asString()).isEqualTo("rest.java-objects");
         }
         String long5 = "x".repeat(5 * 1024 * 1024);
         assertThat(call(
@@ -279,7 +279,7 @@ class EngineRestTest {
             for (String body : new String[] {variables, "{\"a\":[" + variables + "]}"}) {
                 HttpResponse<String> response = call("worker", "POST", path, body);
                 assertThat(response.statusCode()).as(body).isEqualTo(403);
-                assertThat(json(response).path("reason").asText()).isEqualTo("rest.variables");
+                assertThat(json(response).path("reason").asString()).isEqualTo("rest.variables");
             }
         }
     }
@@ -302,7 +302,7 @@ class EngineRestTest {
     void workersReadNothingOfCasesButTheTasksTheyLock(String method, String path) throws Exception {
         HttpResponse<String> response = call("worker", method, path, "{}");
         assertThat(response.statusCode()).isEqualTo(403);
-        assertThat(json(response).path("reason").asText()).isEqualTo("rest.role");
+        assertThat(json(response).path("reason").asString()).isEqualTo("rest.role");
         assertThat(call("worker", "GET", "/version", "").statusCode()).isEqualTo(200);
     }
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Date;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.runtime.Job;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests a full node's REST endpoint: writes pass the commit gate, and clients cannot bypass its restrictions. */
 @EachDatabase
@@ -66,10 +66,11 @@ class GatedRestTest {
         assertThat(call("li", "POST", "/task/" + task + "/claim", "{}").statusCode())
                 .isEqualTo(204);
         assertThat(LEDGER.head().size()).isEqualTo(head + 1);
-        JsonNode record = new ObjectMapper().readTree(LEDGER.leaf(head).publicPart());
-        assertThat(record.at("/actor/org").asText()).isEqualTo("amr");
-        assertThat(record.at("/actor/key").asText()).isNotBlank();
-        assertThat(record.at("/transitions/0/type").asText()).isEqualTo("claimed");
+        JsonNode record = JsonMapper.builderWithJackson2Defaults()
+.build().readTree(LEDGER.leaf(head).publicPart());
+        assertThat(record.at("/actor/org").asString()).isEqualTo("amr");
+        assertThat(record.at("/actor/key").asString()).isNotBlank();
+        assertThat(record.at("/transitions/0/type").asString()).isEqualTo("claimed");
         assertThat(node.audit(AUDITOR).differences()).isEmpty();
     }
 
@@ -96,10 +97,11 @@ class GatedRestTest {
         assertThat(timer(due).getRetries()).isEqualTo(job.getRetries());
         assertThat(node.cases().view(FOUNDER, due).summary().status()).isEqualTo(Status.OPEN);
         assertThat(LEDGER.leaves(head, LEDGER.head().size()))
-                .allSatisfy(leaf -> assertThat(new ObjectMapper()
+                .allSatisfy(leaf -> assertThat(JsonMapper.builderWithJackson2Defaults()
+.build()
                                 .readTree(leaf.publicPart())
                                 .path("kind")
-                                .asText())
+                                .asString())
                         .isIn("barrier", "technical"));
         assertThat(call("li", "POST", "/task/" + task + "/complete", "{}").statusCode())
                 .isEqualTo(204);
@@ -109,8 +111,8 @@ class GatedRestTest {
     private static void assertNoQuorum(HttpResponse<String> response) throws Exception {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(503);
         assertThat(response.headers().firstValue("Retry-After")).contains("5");
-        assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo("no-quorum");
-        assertThat(RestServerFixture.json(response).path("message").asText())
+        assertThat(RestServerFixture.json(response).path("reason").asString()).isEqualTo("no-quorum");
+        assertThat(RestServerFixture.json(response).path("message").asString())
                 .contains("Too few ledger nodes", "Nothing was changed", "try again");
     }
 
@@ -274,8 +276,8 @@ class GatedRestTest {
 
     private static void assertRejected(HttpResponse<String> response, int status, String reason) throws Exception {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo(reason);
-        assertThat(RestServerFixture.json(response).path("message").asText())
+        assertThat(RestServerFixture.json(response).path("reason").asString()).isEqualTo(reason);
+        assertThat(RestServerFixture.json(response).path("message").asString())
                 .isNotBlank()
                 .isNotEqualTo(reason);
     }

@@ -2,8 +2,6 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -30,12 +28,16 @@ import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sends {@code calls.txt} to a gated node and to plain Operaton. Responses may differ only where listed. */
 @Tag(Suite.INTEROP)
 class OperatonRestCompatibilityTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
     private static final String ID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}[+-]\\d{4}";
 
@@ -141,7 +143,7 @@ class OperatonRestCompatibilityTest {
             JsonNode body = JSON.readTree(response.body());
             call.captures()
                     .forEach((name, pointer) ->
-                            captures.put(name, body.at(pointer).asText("missing")));
+                            captures.put(name, body.at(pointer).asString("missing")));
             Map<String, String> values = new TreeMap<>();
             values.put("status", String.valueOf(response.statusCode()));
             response.headers().firstValue("Content-Type").ifPresent(type -> values.put("type", type.split(";")[0]));

@@ -54,7 +54,7 @@ class SeparationOfDutiesRestTest {
     private static void assertRejected(String code, String user, String path, String body) throws Exception {
         HttpResponse<String> response = server.call(user, "POST", path, body);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
-        assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo(code);
+        assertThat(RestServerFixture.json(response).path("reason").asString()).isEqualTo(code);
     }
 
     private static void assertAccepted(String user, String path, String body) throws Exception {
@@ -142,6 +142,6 @@ class SeparationOfDutiesRestTest {
     private static List<String> fetchAndLock(String user, int most) throws Exception {
         HttpResponse<String> response = server.call(user, "POST", "/external-task/fetchAndLock", FETCH.formatted(most));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return RestServerFixture.json(response).findValuesAsText("businessKey");
+        return RestServerFixture.json(response).findValuesAsString("businessKey");
     }
 }

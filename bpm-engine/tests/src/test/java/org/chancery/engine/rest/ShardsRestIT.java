@@ -2,7 +2,6 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests a case in an additional shard over REST, from submission to its external task. */
 @Tag(Suite.CLUSTER)
@@ -56,12 +56,12 @@ class ShardsRestIT {
             HttpResponse<String> submitted =
                     post(server, "founder", "/process-definition/key/errand/start", APPLICATION);
             JsonNode instance = RestServerFixture.json(submitted);
-            String number = instance.path("businessKey").asText();
-            String self = EAST + "/process-instance/" + instance.path("id").asText();
+            String number = instance.path("businessKey").asString();
+            String self = EAST + "/process-instance/" + instance.path("id").asString();
             assertThat(number).as(submitted.body()).endsWith("-EAST");
             assertThat(submitted.headers().firstValue("Chancery-Leaf").orElseThrow())
                     .matches("east=\\d+");
-            assertThat(instance.at("/links/0/href").asText()).endsWith("/engine-rest" + self);
+            assertThat(instance.at("/links/0/href").asString()).endsWith("/engine-rest" + self);
             assertThat(server.call("auditor", "GET", self, "").body()).contains(number);
             assertThat(server.call("auditor", "GET", EAST + "/history/process-instance", "")
                             .body())
@@ -77,8 +77,8 @@ class ShardsRestIT {
             assertThat(post(server, "tax-worker", EAST + FETCH, WORK).body()).contains("rest.worker-topic");
             JsonNode work = RestServerFixture.json(post(server, "worker", EAST + FETCH, WORK))
                     .path(0);
-            assertThat(work.path("variables").fieldNames()).toIterable().containsExactly("company");
-            String complete = EAST + "/external-task/" + work.path("id").asText() + "/complete";
+            assertThat(work.path("variables").propertyNames()).containsExactly("company");
+            String complete = EAST + "/external-task/" + work.path("id").asString() + "/complete";
             assertThat(post(server, "worker", complete, APPLICATION).body()).contains("rest.worker-variables");
         }
     }

@@ -3,8 +3,6 @@ package org.chancery.engine.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.rest.RestServerFixture.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.HistoryService;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.ProcessEngine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that workers' reports on external tasks are recorded without any of their text. */
 @EachDatabase
@@ -100,7 +100,7 @@ class WorkerReportsTest {
                 "POST",
                 "/external-task/fetchAndLock",
                 "{\"workerId\":\"w\",\"maxTasks\":1,\"topics\":[{\"topicName\":\"it-pay\",\"lockDuration\":60000}]}");
-        String id = json(fetched).path(0).path("id").asText();
+        String id = json(fetched).path(0).path("id").asString();
         HttpResponse<String> failed = server.call(
                 "worker",
                 "POST",
@@ -113,15 +113,16 @@ class WorkerReportsTest {
 
     /** Returns the type, element and remaining retries of each transition in the newest record. */
     private List<String> lastTransitions() throws Exception {
-        JsonNode record = new ObjectMapper()
+        JsonNode record = JsonMapper.builderWithJackson2Defaults()
+.build()
                 .readTree(ledger.leaf(ledger.head().size() - 1).publicPart());
-        assertThat(record.path("kind").asText()).isEqualTo("business");
-        assertThat(record.at("/actor/org").asText()).isEqualTo("it");
+        assertThat(record.path("kind").asString()).isEqualTo("business");
+        assertThat(record.at("/actor/org").asString()).isEqualTo("it");
         List<String> transitions = new ArrayList<>();
         record.path("transitions")
-                .forEach(step -> transitions.add((step.path("type").asText()
-                                + " " + step.path("element").asText() + " "
-                                + step.path("retries").asText())
+                .forEach(step -> transitions.add((step.path("type").asString()
+                                + " " + step.path("element").asString() + " "
+                                + step.path("retries").asString())
                         .strip()));
         return transitions;
     }

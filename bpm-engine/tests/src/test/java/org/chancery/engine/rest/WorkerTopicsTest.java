@@ -2,7 +2,6 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that an external worker gets only its organisation's tasks and the variables the model lists. */
 @EachDatabase
@@ -61,10 +61,10 @@ class WorkerTopicsTest {
         String number = startCaseAwaitingWorker();
         JsonNode fetched = fetchAndLock(number, variables);
         List<String> names = new ArrayList<>();
-        fetched.path("variables").fieldNames().forEachRemaining(names::add);
+        fetched.path("variables").propertyNames().forEach(names::add);
         assertThat(names).containsExactly("company");
-        assertThat(fetched.at("/variables/company/value").asText()).isEqualTo("天山乳业");
-        assertThat(fetched.path("businessKey").asText()).isEqualTo(number);
+        assertThat(fetched.at("/variables/company/value").asString()).isEqualTo("天山乳业");
+        assertThat(fetched.path("businessKey").asString()).isEqualTo(number);
         assertThat(call("worker", "POST", path(number) + "/complete", "{\"workerId\":\"w\"}")
                         .statusCode())
                 .isEqualTo(204);
@@ -220,8 +220,8 @@ class WorkerTopicsTest {
 
     private static void assertRejected(HttpResponse<String> response, String reason) throws Exception {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
-        assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo(reason);
-        assertThat(RestServerFixture.json(response).path("message").asText())
+        assertThat(RestServerFixture.json(response).path("reason").asString()).isEqualTo(reason);
+        assertThat(RestServerFixture.json(response).path("message").asString())
                 .isNotBlank()
                 .isNotEqualTo(reason);
     }

@@ -100,7 +100,7 @@ final class RecordedCase {
     }
 
     private void apply(RecordedTransition transition) {
-        transition.members().path("flows").forEach(flow -> flows.merge(flow.asText(), 1, Integer::sum));
+        transition.members().path("flows").forEach(flow -> flows.merge(flow.asString(""), 1, Integer::sum));
         switch (transition.type()) {
             case "started", "passed", "completed", "cancelled" -> applyStep(transition);
             case "taken" -> flows.merge(transition.text("element"), 1, Integer::sum);

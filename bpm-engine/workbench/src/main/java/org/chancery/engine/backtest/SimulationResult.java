@@ -98,7 +98,7 @@ final class SimulationResult {
     private boolean matchesDecisions(RecordedCase recordedCase) {
         List<DecisionOutcome> unmatched = new ArrayList<>(decisions);
         for (RecordedTransition transition : recordedCase.decisions) {
-            String key = transition.members().path("decision").path("key").asText();
+            String key = transition.members().path("decision").path("key").asString("");
             Optional<DecisionOutcome> next = unmatched.stream()
                     .filter(decided -> decided.decision().id().equals(key))
                     .findFirst();

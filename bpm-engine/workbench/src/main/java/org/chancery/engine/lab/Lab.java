@@ -1,7 +1,5 @@
 package org.chancery.engine.lab;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -9,6 +7,8 @@ import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.scenario.LabExercise;
 import org.chancery.engine.spi.template.TemplateProperties;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a file {@code NAME.lab} declares. See {@code docs/reference/training.md}.
@@ -25,7 +25,7 @@ record Lab(String service, Map<String, LabExercise> exercises) {
     /** @throws NotPermitted if the file is invalid */
     static Lab parse(String file) {
         JsonNode rules = readRules(file);
-        String service = rules.path("service").asText("");
+        String service = rules.path("service").asString("");
         JsonNode declared = rules.path("exercises");
         if (!service.matches(TemplateProperties.CODE)
                 || !declared.isObject()
@@ -41,7 +41,7 @@ record Lab(String service, Map<String, LabExercise> exercises) {
     private static JsonNode readRules(String file) {
         try {
             return JsonCodec.JSON.readTree(file).path("lab");
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw malformed();
         }
     }
@@ -51,7 +51,7 @@ record Lab(String service, Map<String, LabExercise> exercises) {
             throw malformed();
         }
         LabExercise exercise =
-                new LabExercise(lines.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n")));
+                new LabExercise(lines.valueStream().map(node -> node.asString("")).collect(Collectors.joining("\n")));
         exercise.findInvalidLine().ifPresent(line -> {
             throw new NotPermitted("lab.line", Map.of("name", name, "line", line));
         });

@@ -1,10 +1,5 @@
 package org.chancery.engine.release;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,6 +23,10 @@ import org.chancery.engine.api.workbench.ReleaseService.Terms;
 import org.chancery.engine.draft.DraftRepository;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Ledger;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Accesses releases and their steps within one transaction on the main shard.
@@ -36,9 +35,9 @@ import org.chancery.ledger.Ledger;
  */
 record ReleaseRepository(Connection connection, Ledger ledger) {
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .registerModules(new Jdk8Module(), new JavaTimeModule())
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
+.build();
 
     /**
      * @param due the effective time; empty until approval
@@ -191,7 +190,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
     private static <T> T fromJson(String json, Class<T> type) {
         try {
             return JSON.readValue(json, type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new EngineException.Failed("cannot parse a release row", e);
         }
     }

@@ -2,7 +2,6 @@ package org.chancery.engine.release;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
@@ -22,6 +21,7 @@ import org.chancery.engine.api.workbench.ReleaseService.Terms;
 import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.ledger.Ledger;
+import tools.jackson.databind.JsonNode;
 
 /** Builds and reads the public content of release records. */
 final class ReleaseTransitions {

@@ -1,8 +1,5 @@
 package org.chancery.engine.scenario;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +16,9 @@ import org.chancery.engine.task.UserTaskPermissions;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.task.Task;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Finds the actions available at the current point of a scenario, each with its form. */
 record ScenarioActionFinder(ScenarioInterpreter interpreter) {

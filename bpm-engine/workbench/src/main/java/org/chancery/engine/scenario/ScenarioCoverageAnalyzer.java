@@ -1,6 +1,5 @@
 package org.chancery.engine.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,6 +26,7 @@ import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.engine.spi.record.ParsedTransition;
 import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.w3c.dom.Element;
+import tools.jackson.databind.JsonNode;
 
 /** Computes which elements, flows and rules of a set of files the records of a ledger cover. */
 final class ScenarioCoverageAnalyzer {
@@ -101,12 +101,12 @@ final class ScenarioCoverageAnalyzer {
             if (REACHING.contains(transition.type())) {
                 String model = transition.inherited("model");
                 keys.add(List.of(model, transition.text("element")));
-                transition.members().path("flows").forEach(flow -> keys.add(List.of(model, flow.asText())));
+                transition.members().path("flows").forEach(flow -> keys.add(List.of(model, flow.asString(""))));
             }
             JsonNode decision = transition.members().path("decision");
             (decision.has("rules") ? decision : withheld.apply(i))
                     .path("rules")
-                    .forEach(rule -> keys.add(List.of(decision.path("model").asText(), rule.asText())));
+                    .forEach(rule -> keys.add(List.of(decision.path("model").asString(""), rule.asString(""))));
         }
         return keys;
     }

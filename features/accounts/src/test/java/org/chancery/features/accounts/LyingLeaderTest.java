@@ -2,10 +2,6 @@ package org.chancery.features.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Falsifies the records of an honest run. A witness must report each lie at its record, and with one lying witness of
@@ -131,7 +131,7 @@ class LyingLeaderTest {
         for (int leaf = 0; leaf < records.size(); leaf++) {
             ArrayNode transitions = (ArrayNode) records.get(leaf).get("transitions");
             for (JsonNode event : transitions) {
-                if (event.get("type").asText().equals(type)) {
+                if (event.get("type").asString().equals(type)) {
                     found.add(new Located(leaf, transitions, (ObjectNode) event));
                 }
             }
@@ -367,7 +367,7 @@ class LyingLeaderTest {
     @Test
     void bankRefusesMoneyFromACaseThatSkippedItsApproval() throws IOException {
         Located funding = event("transfer-posted", -1);
-        funding.transitions().removeIf(event -> event.path("element").asText().equals("fund-1"));
+        funding.transitions().removeIf(event -> event.path("element").asString().equals("fund-1"));
 
         assertThat(bankPays(prove())).isFalse();
     }

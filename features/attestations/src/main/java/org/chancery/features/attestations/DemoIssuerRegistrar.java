@@ -61,7 +61,7 @@ final class DemoIssuerRegistrar implements AutoCloseable {
                             "issuerUrl",
                             JsonCodec.parse(read(url + "/.well-known/jwt-vc-issuer"))
                                     .path("issuer")
-                                    .asText(),
+                                    .asString(""),
                             "keys",
                             read(url + CredentialService.PATH + "/keys"),
                             "mayIssue",

@@ -3,7 +3,6 @@ package org.chancery.features.attestations;
 import static org.chancery.engine.api.Permission.Check.PUBLIC;
 import static org.chancery.engine.api.Permission.Check.SELF;
 
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.chancery.features.attestations.token.CredentialVerifier;
 import org.chancery.features.attestations.token.Refusal;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.ledger.Sha256;
+import tools.jackson.core.JacksonException;
 
 /**
  * Receives credentials with OpenID for Verifiable Presentations 1.0. A verified presentation waits an hour for a
@@ -72,8 +72,8 @@ public interface PresentationService {
                     .readTree(token.length() > 2 * CredentialVerifier.MAX_LENGTH ? "" : token)
                     .path(QUERY)
                     .path(0)
-                    .asText();
-        } catch (IOException malformed) {
+                    .asString("");
+        } catch (JacksonException malformed) {
             throw Refusal.MALFORMED.exception();
         }
     }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import static org.chancery.features.attestations.AttestationNodeFixture.CLERK;
 import static org.chancery.features.attestations.AttestationNodeFixture.assertRefused;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Issues credentials from a register, and accepts them and another issuer's in a form. */
 @EachDatabase
@@ -133,7 +133,7 @@ class CredentialTest {
         return StatusList.verify(
                         credentials.statusList(0),
                         presentations.listIssuers().getFirst(),
-                        reference.path("uri").asText(),
+                        reference.path("uri").asString(),
                         Instant.now())
                 .orElseThrow()
                 .findProblem(reference.path("idx").asInt());

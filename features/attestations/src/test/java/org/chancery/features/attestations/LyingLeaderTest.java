@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.features.attestations.AttestationNodeFixture.endorsement;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Falsifies each type of event in the records of an honest run. A witness must report a deviation. */
 class LyingLeaderTest {
@@ -55,7 +55,7 @@ class LyingLeaderTest {
     /** Changes the last event of the type, or removes it if no member is given, and returns the codes of the deviations. */
     private static List<String> lie(String type, String member, String value) {
         List<JsonNode> records = node.records().stream().map(JsonCodec::parse).toList();
-        Predicate<JsonNode> matches = event -> event.path("type").asText().equals(type);
+        Predicate<JsonNode> matches = event -> event.path("type").asString().equals(type);
         ArrayNode events = (ArrayNode) records.reversed().stream()
                 .map(record -> record.path("transitions"))
                 .filter(found -> found.valueStream().anyMatch(matches))

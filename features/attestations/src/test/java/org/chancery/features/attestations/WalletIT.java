@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.CDPSession;
@@ -48,6 +46,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Uses the wallet, the checker and a passkey in Chromium. */
 @Requires(Tool.CHROMIUM)
@@ -207,7 +207,7 @@ class WalletIT {
 
     /** Returns every run of eight bytes. */
     private static List<String> fragments(JsonNode presentation) {
-        byte[] proof = Base64.getUrlDecoder().decode(presentation.path("proof").asText());
+        byte[] proof = Base64.getUrlDecoder().decode(presentation.path("proof").asString());
         return IntStream.rangeClosed(0, proof.length - 8)
                 .mapToObj(at -> HexFormat.of().formatHex(proof, at, at + 8))
                 .toList();
@@ -240,10 +240,9 @@ class WalletIT {
         assertThat(check(checker, first)).containsText(Pattern.compile("Proven for 2026-11-23: over18"));
         String second = answer(card, checker);
 
-        assertThat(decode(first).fieldNames())
-                .toIterable()
+        assertThat(decode(first).propertyNames())
                 .containsExactlyInAnyOrder("header", "index", "name", "proof");
-        assertThat(decode(first).path("header").asText())
+        assertThat(decode(first).path("header").asString())
                 .as("is the same for every credential")
                 .isEqualTo(other.header());
         assertThat(fragments(decode(first))).isNotEmpty().doesNotContainAnyElementsOf(fragments(decode(second)));

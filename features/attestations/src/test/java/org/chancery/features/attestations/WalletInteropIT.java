@@ -77,7 +77,7 @@ class WalletInteropIT {
                 "Authorization",
                 "Basic " + Base64.getEncoder().encodeToString(("founder:" + ConsoleFixture.PASSWORD).getBytes(UTF_8)));
         try (InputStream in = request.getInputStream()) {
-            return JsonCodec.parse(in.readAllBytes()).path("link").asText();
+            return JsonCodec.parse(in.readAllBytes()).path("link").asString();
         }
     }
 

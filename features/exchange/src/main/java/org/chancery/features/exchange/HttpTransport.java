@@ -46,6 +46,7 @@ import org.chancery.engine.api.crypto.WebhookSigner;
 import org.chancery.engine.api.json.JsonCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /**
  * Sends requests to registered endpoints, with authentication, time limits, retries and a circuit breaker for each. It
@@ -215,6 +216,15 @@ public final class HttpTransport {
             }
         }
 
+        /** Returns an empty string if the reply has no token. */
+        private static String readAccessToken(Reply reply) {
+            try {
+                return JsonCodec.JSON.readTree(reply.body()).path("access_token").asString("");
+            } catch (JacksonException malformed) {
+                return "";
+            }
+        }
+
         private String token(Duration timeout) throws IOException, GeneralSecurityException, InterruptedException {
             String known = token;
             if (known.isEmpty()) {
@@ -227,10 +237,7 @@ public final class HttpTransport {
                                 .POST(HttpRequest.BodyPublishers.ofString(form)),
                         timeout);
                 known = reply.status() == 200
-                        ? JsonCodec.JSON
-                                .readTree(reply.body())
-                                .path("access_token")
-                                .asText()
+                        ? readAccessToken(reply)
                         : "";
                 if (known.isEmpty()) {
                     throw new AttemptFailedException("no access token, HTTP " + reply.status());

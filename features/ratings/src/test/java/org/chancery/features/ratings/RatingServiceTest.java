@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
 import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,6 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests rating permissions, visibility and counts. */
 @EachDatabase
@@ -73,9 +73,10 @@ class RatingServiceTest {
     void assertCountsMatchLedger() throws IOException {
         Map<Grade, Long> counted = new HashMap<>();
         for (String record : fixture.publicRecords().split("\n")) {
-            for (JsonNode transition : new ObjectMapper().readTree(record).path("transitions")) {
-                if (transition.path("type").asText().equals("rated")) {
-                    counted.merge(Grade.valueOf(transition.get("grade").asText()), 1L, Long::sum);
+            for (JsonNode transition : JsonMapper.builderWithJackson2Defaults()
+.build().readTree(record).path("transitions")) {
+                if (transition.path("type").asString().equals("rated")) {
+                    counted.merge(Grade.valueOf(transition.get("grade").asString()), 1L, Long::sum);
                 }
             }
         }
@@ -146,7 +147,8 @@ class RatingServiceTest {
         String number = fixture.submitAndGrant(applicant);
         List<CaseService.Step> trail = cases.auditTrail(AUDITOR, number);
         CaseService.View view = cases.view(AMR_LI, number);
-        JsonNode application = new ObjectMapper()
+        JsonNode application = JsonMapper.builderWithJackson2Defaults()
+.build()
                 .readTree(fixture.ledger.leaf(trail.getFirst().leaf()).publicPart());
         ((EngineNode) fixture.engine).runBackgroundTasks(); // records the pending state root
         long before = fixture.ledger.head().size();
@@ -157,8 +159,8 @@ class RatingServiceTest {
         assertThat(new String(fixture.ledger.leaf(before).publicPart(), StandardCharsets.UTF_8))
                 .contains("\"rated\"", "\"look\"")
                 .doesNotContain(
-                        application.get("case").asText(),
-                        application.at("/actor/key").asText())
+                        application.get("case").asString(),
+                        application.at("/actor/key").asString())
                 .doesNotContain(number, COMMENT, "13900000000");
         assertThat(cases.auditTrail(AUDITOR, number)).isEqualTo(trail);
         assertThat(cases.view(AMR_LI, number)).isEqualTo(view);

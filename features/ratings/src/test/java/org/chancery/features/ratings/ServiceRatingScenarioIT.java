@@ -3,8 +3,6 @@ package org.chancery.features.ratings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the service rating scenarios, each after a business registration case, on the real engine with a quorum of three
@@ -106,14 +106,15 @@ class ServiceRatingScenarioIT {
         Map<Exclusion, Long> excluded = new HashMap<>();
         Map<Boolean, Long> inTime = new HashMap<>();
         for (String record : records.split("\n")) {
-            for (JsonNode transition : new ObjectMapper().readTree(record).path("transitions")) {
-                if (transition.path("type").asText().equals("rated")) {
-                    grades.merge(Grade.valueOf(transition.get("grade").asText()), 1L, Long::sum);
-                } else if (transition.path("type").asText().equals("rating-settled")) {
+            for (JsonNode transition : JsonMapper.builderWithJackson2Defaults()
+.build().readTree(record).path("transitions")) {
+                if (transition.path("type").asString().equals("rated")) {
+                    grades.merge(Grade.valueOf(transition.get("grade").asString()), 1L, Long::sum);
+                } else if (transition.path("type").asString().equals("rating-settled")) {
                     inTime.merge(transition.get("inTime").asBoolean(), 1L, Long::sum);
                     if (transition.has("excluded")) {
                         excluded.merge(
-                                Exclusion.valueOf(transition.get("excluded").asText()), 1L, Long::sum);
+                                Exclusion.valueOf(transition.get("excluded").asString()), 1L, Long::sum);
                     }
                 }
             }

@@ -3,9 +3,6 @@ package org.chancery.features.registers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +26,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Falsifies the records of an honest run, and expects a witness to report each lie at its record. */
 class LyingLeaderTest {
@@ -83,7 +83,7 @@ class LyingLeaderTest {
         for (int leaf = 0; leaf < records.size(); leaf++) {
             ArrayNode transitions = (ArrayNode) records.get(leaf).get("transitions");
             for (JsonNode event : transitions) {
-                if (event.get("type").asText().equals(type)) {
+                if (event.get("type").asString().equals(type)) {
                     found.add(new Located(leaf, transitions, (ObjectNode) event));
                 }
             }
@@ -117,7 +117,7 @@ class LyingLeaderTest {
         ObjectNode entry = (ObjectNode) written.get("entry");
         change.accept(entry);
         byte[] json = CanonicalJson.write(JsonCodec.read(entry.toString(), Map.class));
-        String state = entry.get("change").asText().equals("CLOSE") ? " closed " : " active ";
+        String state = entry.get("change").asString().equals("CLOSE") ? " closed " : " active ";
         ((ObjectNode) written).put("value", entry.get("version") + state + Sha256.base64Url(json));
     }
 
@@ -254,7 +254,7 @@ class LyingLeaderTest {
         assertThat(findingsIf(
                         all("register-declared").getFirst(),
                         declared -> declared.put(
-                                "text", declared.get("text").asText().replace("area > 0", "true"))))
+                                "text", declared.get("text").asString().replace("area > 0", "true"))))
                 .containsExactly("register-undeployed");
     }
 
@@ -332,7 +332,7 @@ class LyingLeaderTest {
     /** Makes the model of the event's case unavailable, and returns the case. */
     private String hideModelOf(Located event) {
         ObjectNode record = (ObjectNode) records.get(event.leaf());
-        return record.put("model", "A".repeat(43)).get("case").asText();
+        return record.put("model", "A".repeat(43)).get("case").asString();
     }
 
     private List<String> registerFindings() {
@@ -394,7 +394,7 @@ class LyingLeaderTest {
                         .mapToObj(leaf -> steady.check(leaf, bytes(leaf)))
                         .flatMap(List::stream)
                         .toList());
-        assertThat(witness.result(records.get(hold.leaf()).get("case").asText())
+        assertThat(witness.result(records.get(hold.leaf()).get("case").asString())
                         .orElseThrow()
                         .deviations())
                 .extracting(CheckerFinding::code)

@@ -1,12 +1,12 @@
 package org.chancery.engine.api.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.NotPermitted;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * An object in one of a pack's declaration files, with strict accessors. Each throws {@link NotPermitted} with the error
@@ -53,13 +53,13 @@ public record DeclarationNode(JsonNode json, String name, String errorCode) {
     /** Refuses any member that is not in the space-separated list, so that a typing mistake cannot disable a rule. */
     public DeclarationNode allowOnly(String members) {
         List<String> known = List.of(members.split(" "));
-        json.fieldNames().forEachRemaining(member -> require(known.contains(member), member));
+        json.propertyNames().forEach(member -> require(known.contains(member), member));
         return this;
     }
 
     public String text(String member, String pattern) {
         require(matches(json.path(member), pattern), member);
-        return json.get(member).asText();
+        return json.get(member).asString("");
     }
 
     public Optional<String> optionalText(String member, String pattern) {
@@ -72,20 +72,20 @@ public record DeclarationNode(JsonNode json, String name, String errorCode) {
         require(
                 list.isMissingNode() || list.isArray() && list.valueStream().allMatch(item -> matches(item, pattern)),
                 member);
-        return list.valueStream().map(JsonNode::asText).toList();
+        return list.valueStream().map(node -> node.asString("")).toList();
     }
 
     /** Returns false if the member is missing. */
     public boolean flag(String member) {
         require(!has(member) || json.get(member).isBoolean(), member);
-        return json.path(member).asBoolean();
+        return json.path(member).asBoolean(false);
     }
 
     /** Returns a whole number between the inclusive limits. */
     public int number(String member, int min, int max) {
         JsonNode value = json.path(member);
-        require(value.isInt() && value.asInt() >= min && value.asInt() <= max, member);
-        return value.asInt();
+        require(value.isInt() && value.asInt(0) >= min && value.asInt(0) <= max, member);
+        return value.asInt(0);
     }
 
     public void require(boolean valid, String member) {
@@ -99,6 +99,6 @@ public record DeclarationNode(JsonNode json, String name, String errorCode) {
     }
 
     private static boolean matches(JsonNode value, String pattern) {
-        return value.isTextual() && value.asText().matches(pattern);
+        return value.isString() && value.asString("").matches(pattern);
     }
 }

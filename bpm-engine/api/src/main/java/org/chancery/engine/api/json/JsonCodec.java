@@ -1,17 +1,17 @@
 package org.chancery.engine.api.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import org.chancery.engine.api.EngineException;
 import org.chancery.ledger.Leaf;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and writes JSON that the engine itself has produced. Such JSON is expected to be valid, so a failure is an
@@ -21,7 +21,8 @@ public final class JsonCodec {
 
     /** A mapper that reads decimals exactly, for callers that handle errors themselves. Never reconfigure it. */
     public static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+.build();
 
     private JsonCodec() {}
 
@@ -29,7 +30,7 @@ public final class JsonCodec {
     public static JsonNode parseRecord(Leaf leaf) {
         try {
             return JSON.readTree(leaf.publicPart());
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new EngineException.Failed("leaf " + leaf.index() + " is not a record", e);
         }
     }
@@ -37,7 +38,7 @@ public final class JsonCodec {
     public static JsonNode parse(String json) {
         try {
             return JSON.readTree(json);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw unreadable();
         }
     }
@@ -57,7 +58,7 @@ public final class JsonCodec {
     private static <T> T read(String json, JavaType type) {
         try {
             return JSON.readValue(json, type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw unreadable();
         }
     }
@@ -65,7 +66,7 @@ public final class JsonCodec {
     public static String write(@Nullable Object value) {
         try {
             return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new EngineException.Failed("cannot write " + Objects.requireNonNull(value).getClass().getSimpleName() + " as JSON", e);
         }
     }

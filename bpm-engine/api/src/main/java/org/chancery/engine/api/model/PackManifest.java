@@ -1,13 +1,14 @@
 package org.chancery.engine.api.model;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.module.EngineModules;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The optional file {@code pack.json} of a service.
@@ -20,7 +21,8 @@ public record PackManifest(String process, List<String> modules, List<String> se
 
     public static final String FILE = "pack.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+.build();
     private static final int MAX_LENGTH = 4_000;
     private static final Set<String> MEMBERS = Set.of("process", "modules", "services");
 
@@ -29,26 +31,26 @@ public record PackManifest(String process, List<String> modules, List<String> se
         JsonNode json;
         try {
             json = JSON.readTree(text.length() > MAX_LENGTH ? "" : text);
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             return Optional.empty();
         }
         JsonNode modules = json.path("modules");
         JsonNode services = json.path("services");
-        boolean valid = json.path("process").isTextual()
+        boolean valid = json.path("process").isString()
                 && isNameList(modules)
                 && isNameList(services)
                 && json.propertyStream().allMatch(member -> MEMBERS.contains(member.getKey()));
         return valid
-                ? Optional.of(new PackManifest(json.path("process").asText(), names(modules), names(services)))
+                ? Optional.of(new PackManifest(json.path("process").asString(""), names(modules), names(services)))
                 : Optional.empty();
     }
 
     private static boolean isNameList(JsonNode list) {
-        return list.isMissingNode() || list.isArray() && list.valueStream().allMatch(JsonNode::isTextual);
+        return list.isMissingNode() || list.isArray() && list.valueStream().allMatch(JsonNode::isString);
     }
 
     private static List<String> names(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
+        return list.valueStream().map(node -> node.asString("")).toList();
     }
 
     public List<String> missingModules() {

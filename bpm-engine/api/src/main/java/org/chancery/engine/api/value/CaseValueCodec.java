@@ -1,9 +1,5 @@
 package org.chancery.engine.api.value;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -13,6 +9,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The canonical encoding of case values, as JSON (RFC 8785). What JSON cannot hold exactly is an object with one tagged
@@ -25,8 +26,9 @@ public final class CaseValueCodec {
     /** Every JSON parser keeps this many digits. */
     private static final int PORTABLE_DIGITS = 15;
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+.build();
 
     private CaseValueCodec() {}
 
@@ -77,7 +79,7 @@ public final class CaseValueCodec {
     public static @Nullable Object read(String json) {
         try {
             return decode(JSON.readValue(json, Object.class));
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             throw CaseValues.invalid();
         }
     }

@@ -1,8 +1,5 @@
 package org.chancery.engine.spi.form;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.re2j.Pattern;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
@@ -25,6 +22,10 @@ import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.ValueKind;
 import org.chancery.engine.spi.expression.CompiledExpression;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Validates input against a form and returns typed values. All problems are reported at once, in form order.
@@ -55,7 +56,8 @@ public final class FormInputValidator {
     private static final int MAX_UNKNOWN = 20;
 
     private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+.build();
 
     /** An address as in HTML (section 4.10.5.1.5), and an international number (E.164). */
     private static final Map<String, Pattern> FORMATS = Map.of(
@@ -127,7 +129,7 @@ public final class FormInputValidator {
         }
         try {
             return JSON.readValue(text, List.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("the list '" + field.key() + "' is not stored as valid JSON", e);
         }
     }

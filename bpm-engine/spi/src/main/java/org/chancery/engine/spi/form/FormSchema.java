@@ -1,12 +1,5 @@
 package org.chancery.engine.spi.form;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.re2j.PatternSyntaxException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -25,6 +18,13 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.LinearRegexCompiler;
 import org.chancery.engine.spi.expression.CompiledExpression;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The parts of a form-js schema that the engine uses: its key and its value fields, in form order.
@@ -42,11 +42,11 @@ public record FormSchema(String id, List<FormField> fields) {
     /** Maximum JSON nesting depth. The UI parses forms with its own, higher limits. */
     private static final int MAX_DEPTH = 100;
 
-    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
+    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
                             .build())
-                    .build())
+                    .build()).configureForJackson2()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
     private static final Set<String> STATIC =
@@ -101,7 +101,7 @@ public record FormSchema(String id, List<FormField> fields) {
         JsonNode root;
         try {
             root = JSON.readTree(schema);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new MalformedException("form.malformed", "");
         }
         if (!root.isObject()) {
@@ -110,7 +110,7 @@ public record FormSchema(String id, List<FormField> fields) {
         if (root.toString().codePoints().anyMatch(FormSchema::isLoneSurrogate)) {
             throw new MalformedException("form.half-character", "");
         }
-        String id = root.path("id").asText("");
+        String id = root.path("id").asString("");
         if (id.isEmpty()) {
             throw new MalformedException("form.no-id", "");
         }
@@ -151,13 +151,13 @@ public record FormSchema(String id, List<FormField> fields) {
         }
         List<FormField> fields = new ArrayList<>();
         for (JsonNode component : components) {
-            String type = component.path("type").asText();
+            String type = component.path("type").asString("");
             List<JsonNode> path =
                     Stream.concat(groups.stream(), Stream.of(component)).toList();
             if ("group".equals(type)) {
-                if (!component.path("path").asText("").isEmpty()) {
+                if (!component.path("path").asString("").isEmpty()) {
                     throw new MalformedException(
-                            "form.group-path", component.path("path").asText());
+                            "form.group-path", component.path("path").asString(""));
                 }
                 fields.addAll(parseFields(component.path("components"), path, author));
             } else if (!STATIC.contains(type)) {
@@ -172,7 +172,7 @@ public record FormSchema(String id, List<FormField> fields) {
             throws MalformedException {
         FormField.Kind kind = parseKind(type, component);
         String key =
-                component.path(kind == FormField.Kind.LIST ? "path" : "key").asText("");
+                component.path(kind == FormField.Kind.LIST ? "path" : "key").asString("");
         if (RESERVED.contains(key)) {
             throw new MalformedException("form.key-reserved", key);
         }
@@ -182,11 +182,11 @@ public record FormSchema(String id, List<FormField> fields) {
         JsonNode properties = component.path("properties");
         String privacy = properties
                 .path("privacy")
-                .asText("personal"); // default to personal, so that an omission cannot expose data
+                .asString("personal"); // default to personal, so that an omission cannot expose data
         if (!privacy.equals("personal") && !privacy.equals("public")) {
             throw new MalformedException("form.privacy-value", key);
         }
-        Optional<String> check = Optional.ofNullable(properties.path("check").textValue());
+        Optional<String> check = Optional.ofNullable(properties.path("check").stringValue(null));
         if (check.isPresent() && kind != FormField.Kind.TEXT) {
             throw new MalformedException("form.check-of-no-text", key);
         }
@@ -206,7 +206,7 @@ public record FormSchema(String id, List<FormField> fields) {
         return new FormField(
                 key,
                 kind,
-                component.path("label").asText(key),
+                component.path("label").asString(key),
                 privacy.equals("personal"),
                 subject,
                 readOnly,
@@ -221,8 +221,8 @@ public record FormSchema(String id, List<FormField> fields) {
 
     private static Optional<FormField.Lookup> parseLookup(String key, FormField.Kind kind, JsonNode properties)
             throws MalformedException {
-        String source = properties.path("lookup").asText("").strip();
-        String mappings = properties.path("prefill").asText("").strip();
+        String source = properties.path("lookup").asString("").strip();
+        String mappings = properties.path("prefill").asString("").strip();
         if (source.isEmpty() && mappings.isEmpty()) {
             return Optional.empty();
         }
@@ -275,7 +275,7 @@ public record FormSchema(String id, List<FormField> fields) {
             List<FormField> items,
             String fallback)
             throws MalformedException {
-        String subject = properties.path("subject").asText(fallback);
+        String subject = properties.path("subject").asString(fallback);
         if (properties.has("subject") && !privacy.equals("personal")) {
             throw new MalformedException("form.subject-of-public", key);
         }
@@ -303,7 +303,7 @@ public record FormSchema(String id, List<FormField> fields) {
             case "radio", "select" -> FormField.Kind.CHOICE;
             case "checklist", "taglist" -> FormField.Kind.CHOICES;
             case "datetime" ->
-                switch (component.path("subtype").asText("date")) {
+                switch (component.path("subtype").asString("date")) {
                     case "date" -> FormField.Kind.DATE;
                     case "time" -> FormField.Kind.TIME;
                     default -> FormField.Kind.DATE_TIME;
@@ -316,7 +316,7 @@ public record FormSchema(String id, List<FormField> fields) {
     private static Set<String> parseOptions(JsonNode component) {
         Set<String> options = new LinkedHashSet<>();
         StreamSupport.stream(component.path("values").spliterator(), false)
-                .map(option -> option.path("value").asText())
+                .map(option -> option.path("value").asString(""))
                 .forEach(options::add);
         return options;
     }
@@ -326,7 +326,7 @@ public record FormSchema(String id, List<FormField> fields) {
         if (!properties.has("requiredIf")) {
             return Optional.empty();
         }
-        String[] sides = properties.path("requiredIf").asText().split("=", -1);
+        String[] sides = properties.path("requiredIf").asString("").split("=", -1);
         if (sides.length != 2) {
             throw new MalformedException("form.required-if", key);
         }
@@ -346,14 +346,14 @@ public record FormSchema(String id, List<FormField> fields) {
                     requiredIf,
                     parseLength(validate.path("minLength")),
                     parseLength(validate.path("maxLength")),
-                    Optional.ofNullable(validate.path("pattern").textValue())
+                    Optional.ofNullable(validate.path("pattern").stringValue(null))
                             .filter(pattern -> !pattern.isEmpty())
                             .map(pattern -> LinearRegexCompiler.compile(pattern, LinearRegexCompiler.MODEL_PROGRAM_SIZE)
                                     .orElseThrow(() -> new PatternSyntaxException("too complex"))),
                     parseNumber(validate.path("min")),
                     parseNumber(validate.path("max")),
                     parseLength(component.path("decimalDigits")),
-                    validate.path("validationType").asText(),
+                    validate.path("validationType").asString(""),
                     hiddenIf);
         } catch (PatternSyntaxException e) {
             throw new MalformedException("form.pattern", key);
@@ -365,7 +365,7 @@ public record FormSchema(String id, List<FormField> fields) {
     private static List<CompiledExpression> parseHiddenIf(String key, List<JsonNode> path) throws MalformedException {
         try {
             return path.stream()
-                    .map(component -> component.at("/conditional/hide").asText())
+                    .map(component -> component.at("/conditional/hide").asString(""))
                     .filter(condition -> condition.startsWith("="))
                     .map(condition -> CompiledExpression.parse(condition.substring(1)))
                     .toList();
@@ -375,9 +375,9 @@ public record FormSchema(String id, List<FormField> fields) {
     }
 
     private static OptionalInt parseLength(JsonNode node) {
-        return node.asText("").isEmpty()
+        return node.asString("").isEmpty()
                 ? OptionalInt.empty()
-                : OptionalInt.of(Integer.parseUnsignedInt(node.asText()));
+                : OptionalInt.of(Integer.parseUnsignedInt(node.asString("")));
     }
 
     private static boolean isLoneSurrogate(int c) {
@@ -385,6 +385,6 @@ public record FormSchema(String id, List<FormField> fields) {
     }
 
     private static Optional<BigDecimal> parseNumber(JsonNode node) {
-        return node.asText("").isEmpty() ? Optional.empty() : Optional.of(new BigDecimal(node.asText()));
+        return node.asString("").isEmpty() ? Optional.empty() : Optional.of(new BigDecimal(node.asString("")));
     }
 }

@@ -1,8 +1,5 @@
 package org.chancery.engine.spi.record;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +12,10 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.Leaf;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the transitions of a ledger record. The conformance checker and the verifier have their own readers. Not
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class ParsedRecord {
 
-    private static final ObjectMapper VALUES = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
+    private static final ObjectMapper VALUES = JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_LONG_FOR_INTS)
+.build();
 
     /** The member that holds the transitions of an oversized record: zlib (RFC 1950) in base64url. */
     public static final String DEFLATED = "transitionsDeflated";
@@ -53,7 +55,7 @@ public class ParsedRecord {
         if (!isOversized()) {
             return publicTransitions().toList();
         }
-        byte[] deflated = Base64.getUrlDecoder().decode(header.path(DEFLATED).asText());
+        byte[] deflated = Base64.getUrlDecoder().decode(header.path(DEFLATED).asString(""));
         try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(deflated))) {
             return toTransitions(JsonCodec.parse(in.readNBytes(MAX_INFLATED_BYTES)))
                     .toList();

@@ -1,8 +1,5 @@
 package org.chancery.engine.spi.scenario;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.spi.form.FormField;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Parses and formats the values below a sentence.
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScenarioValueCodec {
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+.build();
     private static final Pattern LINE = Pattern.compile("(\\S+) +(=|\\+=|\\+|:=)(?: +(.*))?", Pattern.DOTALL);
     private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\uFEFF]");
 
@@ -77,7 +79,7 @@ public final class ScenarioValueCodec {
     private static JsonLiteral parseJson(String json) {
         try {
             return new JsonLiteral(JSON.readValue(json, Object.class));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new ScenarioStepException("scenario.value");
         }
     }

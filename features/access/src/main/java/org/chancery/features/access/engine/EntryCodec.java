@@ -1,19 +1,19 @@
 package org.chancery.features.access.engine;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.util.UUID;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.RecordId;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Converts entries and consents to JSON, with times in ISO 8601. Its errors never quote the content. */
 final class EntryCodec {
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .registerModule(new JavaTimeModule())
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
+.build();
 
     private EntryCodec() {}
 
@@ -29,7 +29,7 @@ final class EntryCodec {
     static <T> T read(String json, Class<T> type) {
         try {
             return JSON.readValue(json, type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new EngineException.Failed("a stored " + type.getSimpleName() + " cannot be read", null);
         }
     }

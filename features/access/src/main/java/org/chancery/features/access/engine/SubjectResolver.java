@@ -72,7 +72,7 @@ final class SubjectResolver {
                         ? field.items().stream()
                                 .filter(FormField::identifiesPerson)
                                 .map(item ->
-                                        JsonCodec.parse(text).path(item.key()).asText())
+                                        JsonCodec.parse(text).path(item.key()).asString(""))
                         : Stream.of(text).filter(any -> field.identifiesPerson()))
                 .filter(number -> !number.isEmpty())
                 .findFirst();

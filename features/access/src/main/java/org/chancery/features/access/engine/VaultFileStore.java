@@ -51,7 +51,7 @@ record VaultFileStore(AccessContext context, VaultCipher cipher) {
                             .withheld()
                             .apply(0)
                             .path(PATH)
-                            .textValue())
+                            .stringValue(null))
                     .orElseThrow(() -> new EngineException.Failed("the record " + record + " is missing", null));
             file.writeBytes(
                     cipher.decrypt(record.toString(), Base64.getDecoder().decode(part)));

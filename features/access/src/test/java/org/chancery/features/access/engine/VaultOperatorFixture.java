@@ -80,7 +80,7 @@ public record VaultOperatorFixture(Engine node) {
                     node.ledger().leaf(node.ledger().find(record).orElseThrow().index());
             String part = JsonCodec.parse(new String(decrypt(leaf).orElseThrow().withheld(), UTF_8))
                     .at("/0/content")
-                    .asText();
+                    .asString();
             contents.add(cipher.decrypt(record.toString(), Base64.getDecoder().decode(part)));
         }
         return contents.stream().map(bytes -> new String(bytes, ISO_8859_1)).reduce(json, String::concat);

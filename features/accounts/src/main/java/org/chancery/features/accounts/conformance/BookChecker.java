@@ -1,6 +1,5 @@
 package org.chancery.features.accounts.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.chancery.features.accounts.conformance.BookState.Item;
 import org.chancery.features.accounts.conformance.BookState.Rules;
 import org.chancery.ledger.LedgerException;
 import org.h2.mvstore.db.Store;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Rebuilds every book's balances from public records, and checks each event against them. It applies a transfer even if
@@ -331,7 +331,7 @@ final class BookChecker implements ModuleChecker {
                 .orElseThrow()
                 .type(transfer.from())
                 .path("perCase")
-                .asBoolean();
+                .asBoolean(false);
         require(ends && own && transfer.to().equals("suspense"), event, "book-step");
         move(event, transfer);
         state.putOpen(transfer.book(), "entry " + event.text("id"), 0); // it can be closed, but pays no request
@@ -348,7 +348,7 @@ final class BookChecker implements ModuleChecker {
                         .declaration
                         .path("accounts")
                         .forEachEntry((type, rules) -> require(
-                                !rules.path("perCase").asBoolean()
+                                !rules.path("perCase").asBoolean(false)
                                         || state.balance(book, type, end.caseName()).available == 0,
                                 end,
                                 "book-left"));

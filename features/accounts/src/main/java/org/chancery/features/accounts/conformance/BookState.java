@@ -1,6 +1,5 @@
 package org.chancery.features.accounts.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Currency;
@@ -13,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.conformance.ModuleChecker;
+import tools.jackson.databind.JsonNode;
 
 /** What a witness knows about books. It caches the store, and all values that it returns may be changed in place. */
 final class BookState {
@@ -32,20 +32,20 @@ final class BookState {
         }
 
         String overdraft(String account) {
-            return type(account).isObject() ? type(account).path("overdraft").asText("refuse") : "allow";
+            return type(account).isObject() ? type(account).path("overdraft").asString("refuse") : "allow";
         }
 
         boolean lists(String rule, String value) {
             return declaration
                     .path(rule)
                     .valueStream()
-                    .anyMatch(item -> item.asText().equals(value));
+                    .anyMatch(item -> item.asString("").equals(value));
         }
 
         BigDecimal toMinorUnits(BigDecimal amount) {
             return amount.movePointRight(Math.max(
                     0,
-                    Currency.getInstance(declaration.path("currency").asText()).getDefaultFractionDigits()));
+                    Currency.getInstance(declaration.path("currency").asString("")).getDefaultFractionDigits()));
         }
     }
 
@@ -96,7 +96,7 @@ final class BookState {
     Balance balance(String book, String account, String caseName) {
         Rules rules = findRules(book).orElseThrow();
         String key = "account " + book + " " + account
-                + (rules.type(account).path("perCase").asBoolean() ? " " + caseName : "");
+                + (rules.type(account).path("perCase").asBoolean(false) ? " " + caseName : "");
         return rules.overdraft(account).equals("allow")
                 ? new Balance()
                 : findOrCreate(key, Balance.class, Balance::new);

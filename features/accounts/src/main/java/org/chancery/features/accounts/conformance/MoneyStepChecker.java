@@ -147,7 +147,7 @@ final class MoneyStepChecker {
                         property("currency")
                                 .map(name -> rules.declaration
                                         .path("currency")
-                                        .asText()
+                                        .asString("")
                                         .equals(task.facts().get(name)))
                                 .orElse(true),
                         "invalid");
@@ -179,9 +179,9 @@ final class MoneyStepChecker {
                         .map(both -> Sha256.base64Url("\n" + both.get(0).replace(" ", "") + "\n" + both.get(1)));
         return commitment.map(event.text("payee")::equals).orElse(true)
                 && event.text("currency")
-                        .equals(rules.declaration.path("currency").asText())
+                        .equals(rules.declaration.path("currency").asString(""))
                 && event.text("bankAccount")
-                        .equals(rules.declaration.at("/bankAccount/number").textValue());
+                        .equals(rules.declaration.at("/bankAccount/number").stringValue(null));
     }
 
     private Item earlier(String expectedState) throws ExpectedError {

@@ -1,6 +1,5 @@
 package org.chancery.features.accounts.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Objects;
@@ -8,6 +7,7 @@ import org.chancery.engine.spi.conformance.ModuleChecker.Event;
 import org.chancery.features.accounts.conformance.BookState.Balance;
 import org.chancery.features.accounts.conformance.BookState.Item;
 import org.chancery.features.accounts.conformance.BookState.Rules;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A movement as a record describes it, with the rules of a witness.
@@ -83,7 +83,7 @@ record RecordedTransfer(String book, String from, String to, long amount, boolea
 
     /** A case's own account needs no mark, because the case has one. */
     void markDoubtful(BookState state, long part) {
-        if (!state.findRules(book).orElseThrow().type(to).path("perCase").asBoolean()) {
+        if (!state.findRules(book).orElseThrow().type(to).path("perCase").asBoolean(false)) {
             Balance target = state.balance(book, to, caseName);
             target.doubtful = Math.addExact(target.doubtful, part);
         }

@@ -1,6 +1,6 @@
 package org.chancery.features.accounts.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Currency;
 import java.util.LinkedHashMap;
@@ -14,6 +14,7 @@ import org.chancery.engine.api.json.DeclarationNode;
 import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.accounts.Book;
 import org.chancery.features.accounts.bank.BankParty;
+import tools.jackson.databind.JsonNode;
 
 /** Parses a {@code .book} file. An unknown rule is an error, so that a typing mistake cannot remove a limit. */
 public final class BookParser {
@@ -60,7 +61,7 @@ public final class BookParser {
     private static BankParty parseBankAccount(DeclarationNode account) {
         JsonNode json = account.allowOnly("name number").json();
         BankParty party =
-                new BankParty(json.path("name").asText(), json.path("number").asText());
+                new BankParty(json.path("name").asString(""), json.path("number").asString(""));
         account.require(party.isValid(), account.name());
         return party;
     }
@@ -74,7 +75,7 @@ public final class BookParser {
         boolean perCase = rules.flag("perCase");
         rules.require(!perCase || overdraft == Book.Overdraft.REFUSE && !book.published(), "perCase");
         long maxDebit = rules.has("maxDebit")
-                ? book.toMinorUnits(rules.json().get("maxDebit").decimalValue())
+                ? book.toMinorUnits(rules.json().get("maxDebit").decimalValue(BigDecimal.ZERO))
                         .filter(max -> max > 0)
                         .orElseThrow(() -> rules.invalid("maxDebit"))
                 : Book.MAX_AMOUNT;

@@ -1,6 +1,5 @@
 package org.chancery.features.attestations.pki;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
@@ -10,6 +9,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.Sha256;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A WebAuthn assertion whose challenge commits to a document (Web Authentication Level 3, 6.3.3).
@@ -59,8 +59,8 @@ public record PasskeySignature(byte[] publicKey, byte[] authenticatorData, byte[
             verifier.update(authenticatorData);
             verifier.update(Sha256.of(clientData));
             if (!verifier.verify(signature)
-                    || !client.path("type").asText().equals("webauthn.get")
-                    || !client.path("challenge").asText().equals(challenge(document))
+                    || !client.path("type").asString("").equals("webauthn.get")
+                    || !client.path("challenge").asString("").equals(challenge(document))
                     || (authenticatorData[FLAGS] & USER_PRESENT_AND_VERIFIED) != USER_PRESENT_AND_VERIFIED) {
                 throw new SignatureException("the signature is wrong, or is for another document");
             }

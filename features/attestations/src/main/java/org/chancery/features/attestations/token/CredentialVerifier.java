@@ -2,10 +2,7 @@ package org.chancery.features.attestations.token;
 
 import com.authlete.sd.Disclosure;
 import com.authlete.sd.SDObjectDecoder;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.jwk.ECKey;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -18,6 +15,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.Sha256;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Verifies presentations of SD-JWT VCs (RFC 9901, 7.1 and 7.3). All methods throw a {@link Refusal}'s exception with the
@@ -95,15 +95,15 @@ public record CredentialVerifier(Function<String, Optional<TrustedIssuer>> issue
     public Instant requireValid(Jwt token, TrustedIssuer issuer, Instant now) {
         token.requireCurrent(now);
         JsonNode reference = token.claims().at("/status/status_list");
-        String uri = reference.path("uri").asText();
+        String uri = reference.path("uri").asString("");
         // Two people have approved the issuer's address. Any other would let a credential choose whom this node calls.
         Refusal.STATUS_UNKNOWN.unless(uri.startsWith(issuer.url() + "/")
                 && uri.matches("[\\w:/.~-]{1,250}")
                 && !uri.contains("..")
                 && reference.path("idx").isInt());
         StatusList list =
-                statuses.find(issuer, uri, reference.get("idx").asInt()).orElseThrow(Refusal.STATUS_UNKNOWN::exception);
-        list.findProblem(reference.get("idx").asInt()).ifPresent(problem -> {
+                statuses.find(issuer, uri, reference.get("idx").asInt(0)).orElseThrow(Refusal.STATUS_UNKNOWN::exception);
+        list.findProblem(reference.get("idx").asInt(0)).ifPresent(problem -> {
             throw problem.exception();
         });
         return list.asOf();
@@ -112,7 +112,7 @@ public record CredentialVerifier(Function<String, Optional<TrustedIssuer>> issue
     /** The library would ignore a disclosure that the issuer has not signed, so this first finds each one's place. */
     private static Map<String, Object> disclose(Jwt token, List<String> encoded) {
         Refusal.ALGORITHM.unless(
-                token.claims().path("_sd_alg").asText("sha-256").equals("sha-256"));
+                token.claims().path("_sd_alg").asString("sha-256").equals("sha-256"));
         Map<String, String> unplaced = new HashMap<>();
         encoded.forEach(text -> Refusal.DISCLOSURE.unless(unplaced.put(Sha256.base64Url(text), text) == null));
         place(token.claims(), unplaced, new HashSet<>(), Credential.RESERVED);
@@ -136,11 +136,11 @@ public record CredentialVerifier(Function<String, Optional<TrustedIssuer>> issue
      */
     private static void place(JsonNode value, Map<String, String> unplaced, Set<String> seen, Set<String> reserved) {
         Set<String> names = new HashSet<>(reserved);
-        value.fieldNames().forEachRemaining(names::add);
+        value.propertyNames().forEach(names::add);
         for (JsonNode digest : value.path("_sd")) {
             take(digest, unplaced, seen)
                     .ifPresent(claim -> Refusal.DISCLOSURE.unless(
-                            claim.size() == 3 && names.add(claim.path(1).asText())));
+                            claim.size() == 3 && names.add(claim.path(1).asString(""))));
         }
         if (value.has(ARRAY_ELEMENT)) {
             take(value.get(ARRAY_ELEMENT), unplaced, seen)
@@ -150,13 +150,13 @@ public record CredentialVerifier(Function<String, Optional<TrustedIssuer>> issue
     }
 
     private static Optional<JsonNode> take(JsonNode digest, Map<String, String> unplaced, Set<String> seen) {
-        Refusal.DISCLOSURE.unless(seen.add(digest.asText()));
-        return Optional.ofNullable(unplaced.remove(digest.asText())).map(text -> {
+        Refusal.DISCLOSURE.unless(seen.add(digest.asString("")));
+        return Optional.ofNullable(unplaced.remove(digest.asString(""))).map(text -> {
             try {
                 JsonNode disclosure = JsonCodec.JSON.readTree(Jwt.decode(text));
                 place(disclosure, unplaced, seen, Set.of());
                 return disclosure;
-            } catch (IOException malformed) {
+            } catch (JacksonException malformed) {
                 throw Refusal.DISCLOSURE.exception();
             }
         });

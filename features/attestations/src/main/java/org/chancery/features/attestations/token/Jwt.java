@@ -1,6 +1,5 @@
 package org.chancery.features.attestations.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.nimbusds.jose.JOSEException;
@@ -14,7 +13,6 @@ import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.util.Base64URL;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.interfaces.ECPublicKey;
@@ -32,6 +30,8 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.features.attestations.pki.BouncyCastle;
 import org.chancery.features.attestations.pki.Seal;
 import org.chancery.ledger.Sha256;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A parsed JSON Web Token (RFC 7519) whose signature has not been verified. ES256 is the only algorithm. All methods throw
@@ -54,13 +54,13 @@ public record Jwt(JWSObject jws, JsonNode header, JsonNode claims) {
         Refusal.MALFORMED.unless(parts.length == 3);
         try {
             JsonNode header = JsonCodec.JSON.readTree(decode(parts[0]));
-            Refusal.ALGORITHM.unless(header.path("alg").asText().equals(JWSAlgorithm.ES256.getName()));
+            Refusal.ALGORITHM.unless(header.path("alg").asString("").equals(JWSAlgorithm.ES256.getName()));
             Refusal.MALFORMED.unless(
-                    List.of(types).contains(header.path("typ").asText()) && decode(parts[2]).length > 0);
+                    List.of(types).contains(header.path("typ").asString("")) && decode(parts[2]).length > 0);
             JsonNode claims = JsonCodec.JSON.readTree(decode(parts[1]));
             Refusal.MALFORMED.unless(claims.isObject());
             return new Jwt(JWSObject.parse(text), header, claims);
-        } catch (IOException | ParseException | IllegalArgumentException e) {
+        } catch (JacksonException | ParseException | IllegalArgumentException e) {
             throw Refusal.MALFORMED.exception();
         }
     }
@@ -159,14 +159,14 @@ public record Jwt(JWSObject jws, JsonNode header, JsonNode claims) {
 
     /** Returns a claim; empty if it is missing or not a string. */
     public String text(String claim) {
-        return claims.path(claim).isTextual() ? claims.get(claim).asText() : "";
+        return claims.path(claim).isString() ? claims.get(claim).asString("") : "";
     }
 
     /** Returns a time, which must be between the years 1970 and 9999 if it is present. */
     public Optional<Instant> time(String claim) {
         return Optional.ofNullable(claims.get(claim)).map(seconds -> {
-            Refusal.MALFORMED.unless(seconds.isNumber() && seconds.asDouble() >= 0 && seconds.asDouble() < 2.5e11);
-            return Instant.ofEpochSecond((long) seconds.asDouble());
+            Refusal.MALFORMED.unless(seconds.isNumber() && seconds.asDouble(0) >= 0 && seconds.asDouble(0) < 2.5e11);
+            return Instant.ofEpochSecond((long) seconds.asDouble(0));
         });
     }
 

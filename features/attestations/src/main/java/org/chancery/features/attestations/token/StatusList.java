@@ -1,6 +1,5 @@
 package org.chancery.features.attestations.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.attestations.pki.Seal;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A Token Status List (draft-ietf-oauth-status-list).
@@ -88,9 +88,9 @@ public record StatusList(int bits, byte[] statuses, Instant asOf) {
             jwt.requireCurrent(now);
             Refusal.EXPIRED.unless(now.isBefore(jwt.issuedAt().plus(LIFETIME)) && issuer.covers(jwt.issuedAt()));
             JsonNode list = jwt.claims().path("status_list");
-            int bits = list.path("bits").asInt();
+            int bits = list.path("bits").asInt(0);
             try (InputStream in = new InflaterInputStream(
-                    new ByteArrayInputStream(Jwt.decode(list.path("lst").asText())))) {
+                    new ByteArrayInputStream(Jwt.decode(list.path("lst").asString(""))))) {
                 return Optional.of(new StatusList(bits, in.readNBytes(MAX_INFLATED_BYTES), jwt.issuedAt()))
                         .filter(any -> jwt.text("sub").equals(uri)
                                 && Set.of(1, 2, 4, 8).contains(bits));

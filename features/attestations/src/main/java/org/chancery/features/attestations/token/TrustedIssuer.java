@@ -1,7 +1,5 @@
 package org.chancery.features.attestations.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -11,6 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.json.JsonCodec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An entry of the trust register: who may issue and endorse what, and when.
@@ -44,7 +44,7 @@ public record TrustedIssuer(
         JsonNode keys;
         try {
             keys = JsonCodec.JSON.readTree(text(values, "keys"));
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             keys = JsonCodec.JSON.createObjectNode();
         }
         return new TrustedIssuer(

@@ -1,11 +1,5 @@
 package org.chancery.features.city.twin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -17,6 +11,12 @@ import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.chancery.ledger.Sha256;
 import org.erdtman.jcs.JsonCanonicalizer;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The data on which an alert was raised. It is stored as canonical JSON (RFC 8785) under its SHA-256, which the alert
@@ -38,7 +38,8 @@ public record AlertEvidence(
 
     public static final String COLLECTION = "evidence";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+.build();
 
     /** The decision version that was active, and the outputs of the matching row by name. */
     public record DecisionRef(String decision, int version, String sha256, String row, Map<String, Object> outputs) {}
@@ -86,12 +87,11 @@ public record AlertEvidence(
         if (!Sha256.base64Url(text).equals(hash)) {
             throw new HashMismatchException(hash);
         }
-        try {
             JsonNode all = JSON.readTree(text);
             return new AlertEvidence(
-                    all.path("rule").asText(),
-                    all.path("subject").asText(),
-                    Instant.parse(all.path("at").asText()),
+                    all.path("rule").asString(""),
+                    all.path("subject").asString(""),
+                    Instant.parse(all.path("at").asString("")),
                     JSON.treeToValue(all.path("table"), DecisionRef.class),
                     elements(all.path("readings")).stream()
                             .map(AlertEvidence::parseSeries)
@@ -103,9 +103,6 @@ public record AlertEvidence(
                             .map(AlertEvidence::parseFault)
                             .toList(),
                     JSON.convertValue(all.path("touched"), new TypeReference<>() {}));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Returns the event that stores this evidence under its hash. */
@@ -153,28 +150,28 @@ public record AlertEvidence(
     }
 
     private static Series parseSeries(JsonNode series) {
-        String device = series.path("device").asText();
-        String attribute = series.path("attribute").asText();
+        String device = series.path("device").asString("");
+        String attribute = series.path("attribute").asString("");
         List<SensorReading> readings = elements(series.path("readings")).stream()
                 .map(row -> new SensorReading(
                         device,
                         attribute,
-                        Instant.parse(row.path(0).asText()),
+                        Instant.parse(row.path(0).asString("")),
                         row.path(1).isNumber()
-                                ? row.path(1).asDouble()
-                                : row.path(1).asText(),
-                        row.path(2).asLong(),
-                        ReadingQuality.valueOf(row.path(3).asText())))
+                                ? row.path(1).asDouble(0)
+                                : row.path(1).asString(""),
+                        row.path(2).asLong(0),
+                        ReadingQuality.valueOf(row.path(3).asString(""))))
                 .toList();
-        return new Series(device, attribute, readings, series.path("cut").asBoolean());
+        return new Series(device, attribute, readings, series.path("cut").asBoolean(false));
     }
 
     private static IngestFault parseFault(JsonNode fault) {
         return new IngestFault(
-                fault.path("device").asText(),
-                IngestFault.Kind.valueOf(fault.path("kind").asText()),
-                Instant.parse(fault.path("at").asText()),
-                fault.path("count").asLong(),
+                fault.path("device").asString(""),
+                IngestFault.Kind.valueOf(fault.path("kind").asString("")),
+                Instant.parse(fault.path("at").asString("")),
+                fault.path("count").asLong(0),
                 JSON.convertValue(fault.path("facts"), new TypeReference<Map<String, String>>() {}));
     }
 

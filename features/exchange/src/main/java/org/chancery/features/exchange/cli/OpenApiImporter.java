@@ -1,10 +1,7 @@
 package org.chancery.features.exchange.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swagger.v3.core.util.Yaml;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +17,10 @@ import org.chancery.cli.CommandFailedException;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.template.TemplateProperties;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts one operation of an OpenAPI 3.0 or 3.1 description to a connector. It follows only references within the file.
@@ -37,12 +38,11 @@ final class OpenApiImporter {
 
     OpenApiImporter(String description) {
         try {
-            api = (description.stripLeading().startsWith("{") ? JsonCodec.JSON : Yaml.mapper()).readTree(description);
-        } catch (JsonProcessingException malformed) {
-            throw new CommandFailedException("The file is neither JSON nor YAML: "
-                    + malformed.getOriginalMessage().lines().findFirst().orElse(""));
+            api = description.stripLeading().startsWith("{") ? JsonCodec.JSON.readTree(description) : JsonCodec.JSON.valueToTree(Yaml.mapper().readValue(description, Object.class));
+        } catch (JacksonException | IOException malformed) {
+ throw new CommandFailedException("The file is neither JSON nor YAML: " + malformed.getMessage().lines().findFirst().orElse(""));
         }
-        if (!api.path("openapi").asText().startsWith("3.")) {
+        if (!api.path("openapi").asString("").startsWith("3.")) {
             throw new CommandFailedException("The file is not an OpenAPI 3 description. Convert an older one first.");
         }
     }
@@ -61,7 +61,7 @@ final class OpenApiImporter {
                 if (resolve(path.getValue())
                         .path(method)
                         .path("operationId")
-                        .asText()
+                        .asString("")
                         .equals(operationId)) {
                     ObjectNode root = JsonCodec.JSON
                             .createObjectNode()
@@ -80,7 +80,7 @@ final class OpenApiImporter {
             }
         }
         throw new CommandFailedException("There is no operation '" + operationId + "'. Choose one of: "
-                + String.join(", ", api.path("paths").findValuesAsText("operationId")));
+                + String.join(", ", api.path("paths").findValuesAsString("operationId")));
     }
 
     private void addRequest(ObjectNode rules, String template, JsonNode pathItem, String method) {
@@ -90,14 +90,14 @@ final class OpenApiImporter {
                 .flatMap(owner -> owner.path("parameters").valueStream())
                 .map(this::resolve)
                 .forEach(parameter -> parameters.put(
-                        parameter.path("in").asText() + " "
-                                + parameter.path("name").asText(),
+                        parameter.path("in").asString("") + " "
+                                + parameter.path("name").asString(""),
                         parameter));
         String path = template;
         for (JsonNode parameter : parameters.values()) {
-            String name = parameter.path("name").asText();
-            String place = parameter.path("in").asText();
-            boolean required = parameter.path("required").asBoolean();
+            String name = parameter.path("name").asString("");
+            String place = parameter.path("in").asString("");
+            boolean required = parameter.path("required").asBoolean(false);
             Optional<String> key = place.equals("path") || place.equals("query") && hasQuery
                     ? addField(name, resolve(parameter.path("schema")), required)
                     : Optional.empty();
@@ -162,7 +162,7 @@ final class OpenApiImporter {
             BiConsumer<String, Boolean> onUnsupported) {
         List<String> required = parts(schema, 0)
                 .flatMap(part -> part.path("required").valueStream())
-                .map(JsonNode::asText)
+                .map(node -> node.asString(""))
                 .toList();
         Map<String, JsonNode> members = new LinkedHashMap<>();
         parts(schema, 0)
@@ -185,7 +185,7 @@ final class OpenApiImporter {
             case "string" ->
                 schema.has("enum")
                         ? "select"
-                        : schema.path("format").asText().equals("date") ? "datetime" : "textfield";
+                        : schema.path("format").asString("").equals("date") ? "datetime" : "textfield";
             case "integer", "number" -> "number";
             case "boolean" -> "checkbox";
             case "array" -> typeOf(item).equals("string") ? "taglist" : "";
@@ -203,15 +203,15 @@ final class OpenApiImporter {
                 .addObject()
                 .put("type", type)
                 .put("key", key)
-                .put("label", schema.path("title").asText(member));
+                .put("label", schema.path("title").asString(member));
         (type.equals("taglist") ? item : schema)
                 .path("enum")
                 .valueStream()
-                .filter(JsonNode::isTextual)
+                .filter(JsonNode::isString)
                 .forEach(option -> field.withArrayProperty("values")
                         .addObject()
-                        .put("value", option.asText())
-                        .put("label", option.asText()));
+                        .put("value", option.asString(""))
+                        .put("label", option.asString("")));
         if (required && !type.matches("checkbox|taglist")) { // a form would refuse false, and an empty list
             field.putObject("validate").put("required", true);
         }
@@ -237,17 +237,16 @@ final class OpenApiImporter {
     private static String typeOf(JsonNode schema) {
         JsonNode type = schema.path("type");
         List<String> types = (type.isArray() ? type.valueStream() : Stream.of(type))
-                .map(JsonNode::asText)
-                .filter(name -> !name.equals("null"))
+                .map(node -> node.asString(node.isNull() ? "null" : "")).filter(name -> !name.equals("null"))
                 .toList();
         return types.size() == 1 ? types.getFirst() : "";
     }
 
     private static boolean isNullable(JsonNode schema) {
-        return schema.path("nullable").asBoolean()
+        return schema.path("nullable").asBoolean(false)
                 || schema.path("type")
                         .valueStream()
-                        .anyMatch(type -> type.asText().equals("null"));
+                        .anyMatch(type -> type.isNull() || type.asString("").equals("null"));
     }
 
     /** Returns a schema and those of its {@code allOf}. */
@@ -263,7 +262,7 @@ final class OpenApiImporter {
     private JsonNode resolve(JsonNode node) {
         JsonNode target = node;
         for (int hops = 0; target.has("$ref"); hops++) {
-            String reference = target.get("$ref").asText();
+            String reference = target.get("$ref").asString("");
             if (hops > MAX_DEPTH
                     || !reference.startsWith("#/")
                     || api.at(reference.substring(1)).isMissingNode()) {

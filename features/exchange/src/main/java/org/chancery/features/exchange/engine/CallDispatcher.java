@@ -1,7 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +32,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Sha256;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sends the requests of waiting steps, each on a thread of its own, and ends the steps. All progress is in the ledger, so a
@@ -215,7 +215,7 @@ final class CallDispatcher implements ConnectorService, AutoCloseable {
     }
 
     private HttpTransport.Request toPeerRequest(Connector connector, Row row, ExchangeContent content) {
-        ObjectNode body = content.request().deepCopy();
+        ObjectNode body = (ObjectNode) content.request().deepCopy();
         body.put("salt", content.salt()).put("receipt", new ExchangeReceipts(context).issue(row));
         return new HttpTransport.Request(
                 row.exchange().id(),

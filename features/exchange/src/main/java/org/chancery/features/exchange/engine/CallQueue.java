@@ -1,6 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -11,6 +10,7 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.databind.JsonNode;
 
 /** Adds outbound calls to a case's transaction. */
 record CallQueue(CaseEventRecorder events, SubjectKeyStore keys, Instant now) {

@@ -1,7 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +13,9 @@ import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.Exchange;
 import org.chancery.features.exchange.Exchange.State;
 import org.chancery.features.exchange.HttpTransport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * How an outbound call has ended.
@@ -67,7 +68,7 @@ record CallResult(
             return failed(reply.status() == 422 ? State.INVALID : State.UNAVAILABLE);
         }
         JsonNode answer = parse(reply.body());
-        String status = answer.path("status").asText();
+        String status = answer.path("status").asString("");
         if (!status.matches("answered|absent|refused") || !answer.path("values").isObject()) {
             return failed(State.INVALID);
         }
@@ -84,11 +85,11 @@ record CallResult(
                     request.at(),
                     request.request(),
                     ExchangeContent.commit(salt, message));
-            String receipt = answer.path("receipt").asText();
+            String receipt = answer.path("receipt").asString("");
             return (state == State.ANSWERED || sent.isEmpty()) && ExchangeReceipts.proves(peer, receipt, ended)
                     ? new CallResult(state, values, Optional.of(message), receipt, false)
                     : failed(State.INVALID);
-        } catch (InvalidInput | IllegalArgumentException invalid) {
+        } catch (InvalidInput | IllegalArgumentException | JacksonException invalid) {
             return failed(State.INVALID);
         }
     }

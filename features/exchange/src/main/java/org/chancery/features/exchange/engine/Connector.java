@@ -1,7 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +20,8 @@ import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.exchange.HttpTransport;
 import org.chancery.features.exchange.HttpTransport.Reply;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a file {@code NAME.connector} declares. It converts between fields and the other system's JSON.
@@ -115,7 +115,7 @@ record Connector(
         Map<String, String> members = new HashMap<>();
         form.fields().forEach(field -> members.put(field.key(), field.key()));
         for (JsonNode component : root.json().path("components")) {
-            String key = component.path(component.has("key") ? "key" : "path").asText();
+            String key = component.path(component.has("key") ? "key" : "path").asString("");
             new DeclarationNode(component.path("properties"), key, root.errorCode())
                     .optionalText("json", MEMBER)
                     .ifPresent(member -> members.replace(key, member));
@@ -184,7 +184,7 @@ record Connector(
         String target = PLACEHOLDER
                 .matcher(path)
                 .replaceAll(match ->
-                        HttpTransport.encode(values.path(match.group(1)).asText()));
+                        HttpTransport.encode(values.path(match.group(1)).asString("")));
         ObjectNode body = JsonCodec.JSON.createObjectNode();
         StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
         values.forEachEntry((key, value) -> {
@@ -197,7 +197,7 @@ record Connector(
                 parent.set(names[names.length - 1], value);
                 (value.isArray() ? value.valueStream() : Stream.of(value))
                         .forEach(item -> query.add(
-                                HttpTransport.encode(members.get(key)) + "=" + HttpTransport.encode(item.asText())));
+                                HttpTransport.encode(members.get(key)) + "=" + HttpTransport.encode(item.asString(""))));
             }
         });
         return method.matches("GET|DELETE")
@@ -247,11 +247,11 @@ record Connector(
                 .filter(mock -> mock.path("when")
                         .propertyStream()
                         .allMatch(wanted -> wanted.getValue()
-                                .asText()
-                                .equals(values.path(wanted.getKey()).asText())))
+                                .asString("")
+                                .equals(values.path(wanted.getKey()).asString(""))))
                 .findFirst()
                 .map(mock -> new Reply(
-                        MOCK_ERRORS.getOrDefault(mock.path("error").asText(), 200),
+                        MOCK_ERRORS.getOrDefault(mock.path("error").asString(""), 200),
                         mock.path("response").toString()))
                 .orElse(new Reply(MOCK_ERRORS.get("unavailable"), ""));
     }

@@ -1,6 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.engine.spi.template.TemplateTask;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Commits a request with its step. {@link CallDispatcher} sends it and ends the step.

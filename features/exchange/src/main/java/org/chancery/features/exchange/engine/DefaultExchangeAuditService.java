@@ -1,7 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -29,6 +27,9 @@ import org.chancery.features.exchange.Exchange.Direction;
 import org.chancery.features.exchange.Exchange.State;
 import org.chancery.features.exchange.ExchangeAuditService;
 import org.chancery.features.exchange.HttpTransport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Merges both sides' lists page by page, so that a busy day needs no more memory than a quiet one. */
 record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAuditService {
@@ -118,17 +119,17 @@ record DefaultExchangeAuditService(ModuleContext context) implements ExchangeAud
         boolean valid = page.isArray()
                 && page.valueStream()
                         .allMatch(entry ->
-                                entry.path("id").asText().matches(ExchangeRepository.idPrefix(day) + "[\\w-]{1,55}")
-                                        && entry.path("id").asText().compareTo(after) > 0
-                                        && entry.path("operation").asText().matches(TemplateProperties.CODE)
+                                entry.path("id").asString("").matches(ExchangeRepository.idPrefix(day) + "[\\w-]{1,55}")
+                                        && entry.path("id").asString("").compareTo(after) > 0
+                                        && entry.path("operation").asString("").matches(TemplateProperties.CODE)
                                         && Stream.of("direction", "state", "request", "response")
                                                 .allMatch(member ->
-                                                        entry.path(member).isTextual()));
+                                                        entry.path(member).isString()));
         try {
             if (valid) {
                 return List.of(JsonCodec.JSON.convertValue(page, Exchange[].class));
             }
-        } catch (IllegalArgumentException malformed) {
+        } catch (JacksonException malformed) {
             // reported like any other bad list
         }
         throw new NotPermitted("exchange.no-list", Map.of("name", peer.name()));

@@ -1,6 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -33,6 +32,7 @@ import org.chancery.features.exchange.Exchange.Direction;
 import org.chancery.features.exchange.Exchange.State;
 import org.chancery.features.exchange.OfferService;
 import org.chancery.ledger.Sha256;
+import tools.jackson.databind.JsonNode;
 
 /** Opens a case, delivers a message or stores a batch in the same record that marks the request as served. */
 record DefaultInboundService(ModuleContext context) implements InboundService {

@@ -1,7 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +30,8 @@ import org.chancery.features.exchange.engine.InboundService.Submission;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.ledger.Sha256;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Authenticates and authorises requests on any node. It reads registers itself, so their values never reach the leader. */
 record DefaultOfferService(ModuleContext context) implements OfferService {
@@ -119,10 +119,10 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
         JsonNode body = parse(request);
         boolean feed = offer.operation() instanceof Offer.Feed;
         boolean proven = endpoint.hasLedger() && !feed;
-        String salt = proven ? body.path("salt").asText() : ""; // another system's salt may be guessable
+        String salt = proven ? body.path("salt").asString("") : ""; // another system's salt may be guessable
         String commitment = commit(offer, request, body, salt);
         Exchange asked = new Exchange(request.id(), Direction.INBOUND, offer.name(), State.WAITING, 0, commitment, "");
-        String receipt = proven ? body.path("receipt").asText() : "";
+        String receipt = proven ? body.path("receipt").asString("") : "";
         if (proven && (salt.isEmpty() || !ExchangeReceipts.proves(endpoint, receipt, asked))) {
             throw new NotPermitted("offer.receipt", Map.of());
         }
@@ -178,7 +178,7 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
         if (!body.path("values").isObject()
                 || !body.propertyStream().allMatch(member -> member.getKey().matches("values|fields|salt|receipt"))
                 || !(fields.isMissingNode() || fields.isArray())
-                || !body.path("salt").asText().matches("([0-9a-f]{32,64})?")) {
+                || !body.path("salt").asString("").matches("([0-9a-f]{32,64})?")) {
             throw new InvalidInput("", "offer.malformed", Map.of());
         }
         return body;
@@ -190,7 +190,7 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
             return offer.operation() instanceof Offer.Read ? "" : Sha256.hex(request.body());
         }
         try {
-            return ExchangeContent.commit(salt, body.<ObjectNode>deepCopy().retain("values", "fields"));
+            return ExchangeContent.commit(salt, ((ObjectNode) body.deepCopy()).retain("values", "fields"));
         } catch (IllegalArgumentException outOfRange) {
             throw new InvalidInput("", "offer.malformed", Map.of());
         }
@@ -225,7 +225,7 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
         Set<String> allowed = new HashSet<>(granted.get());
         allowed.remove(read.key());
         Set<String> wanted = body.has("fields")
-                ? body.get("fields").valueStream().map(JsonNode::asText).collect(Collectors.toSet())
+                ? body.get("fields").valueStream().map(node -> node.asString("")).collect(Collectors.toSet())
                 : allowed;
         if (wanted.isEmpty() || !allowed.containsAll(wanted)) {
             return Optional.of(Answer.REFUSED);

@@ -1,6 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -15,6 +14,7 @@ import org.chancery.engine.spi.privacy.JointKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The messages of an outbound call, and the salt of their commitments.

@@ -1,6 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.engine.RegisterReader;
+import tools.jackson.databind.JsonNode;
 
 /** Checks a pack's connectors and offers, and the tasks that use them. Reports the first error of each. */
 record ExchangePackValidator(Connection connection, DeploymentExtension.Pack pack) {
@@ -61,8 +61,7 @@ record ExchangePackValidator(Connection connection, DeploymentExtension.Pack pac
         checkFields(connector.response());
         for (JsonNode mock : connector.mocks()) {
             mock.path("when")
-                    .fieldNames()
-                    .forEachRemaining(
+                    .propertyNames().forEach(
                             key -> require(connector.request().field(key).isPresent(), "exchange.field", key));
             try {
                 if (mock.has("response")) {
@@ -132,12 +131,12 @@ record ExchangePackValidator(Connection connection, DeploymentExtension.Pack pac
     private boolean isDeclared(Offer.Read read, List<String> peers) {
         return pack.files().filterBySuffix(".access").values().stream()
                 .map(file -> CallResult.parse(file).path("access"))
-                .filter(policy -> policy.path("register").asText().equals(read.register()))
+                .filter(policy -> policy.path("register").asString("").equals(read.register()))
                 .map(policy -> policy.path("purposes").path(read.purpose()).path("departments"))
                 .anyMatch(departments -> departments.isArray()
                         && departments
                                 .valueStream()
-                                .map(JsonNode::asText)
+                                .map(node -> node.asString(""))
                                 .toList()
                                 .containsAll(peers));
     }

@@ -55,7 +55,7 @@ record ExchangeRepository(Connection connection, String endpoint) {
                 row -> new Waiting(
                         row.getString(1),
                         row.getString(2),
-                        JsonCodec.parse(row.getString(3)).path("step").asText()),
+                        JsonCodec.parse(row.getString(3)).path("step").asString("")),
                 State.WAITING);
     }
 

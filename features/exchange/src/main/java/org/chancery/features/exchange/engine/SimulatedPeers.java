@@ -1,6 +1,5 @@
 package org.chancery.features.exchange.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +9,7 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.features.exchange.Endpoint;
 import org.chancery.features.exchange.HttpTransport.Reply;
 import org.chancery.features.exchange.OfferService;
+import tools.jackson.databind.JsonNode;
 
 /** The other systems of one scenario. */
 record SimulatedPeers(DefaultOfferService offers, Map<String, Reply> replies) implements SimulatedPeerService {

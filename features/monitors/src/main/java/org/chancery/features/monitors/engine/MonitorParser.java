@@ -1,6 +1,5 @@
 package org.chancery.features.monitors.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.accounts.engine.TransferRepository.Side;
 import org.chancery.features.alerts.Audience;
 import org.chancery.features.monitors.engine.Monitor.Watch;
+import tools.jackson.databind.JsonNode;
 
 /** Parses a {@code .monitor} file. An unknown rule is an error, so that a typing mistake cannot hide an alert. */
 final class MonitorParser {
@@ -140,7 +140,7 @@ final class MonitorParser {
     private static BigDecimal tolerance(DeclarationNode rules) {
         JsonNode value = rules.json().path("tolerance");
         rules.require(
-                value.isMissingNode() || value.isNumber() && value.asDouble() >= 0 && value.asDouble() <= 1,
+                value.isMissingNode() || value.isNumber() && value.asDouble(0) >= 0 && value.asDouble(0) <= 1,
                 "tolerance");
         return BigDecimal.valueOf(value.asDouble(1));
     }
@@ -148,7 +148,7 @@ final class MonitorParser {
     private static Optional<BigDecimal> below(DeclarationNode rules) {
         Optional<JsonNode> value = Optional.ofNullable(rules.json().get("below"));
         value.ifPresent(
-                limit -> rules.require(Double.isFinite(limit.doubleValue()) && limit.doubleValue() > 0, "below"));
+                limit -> rules.require(Double.isFinite(limit.doubleValue(0)) && limit.doubleValue(0) > 0, "below"));
         return value.map(JsonNode::decimalValue);
     }
 }

@@ -1,6 +1,5 @@
 package org.chancery.features.registers.conformance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +21,7 @@ import org.chancery.features.registers.conformance.WitnessState.Load;
 import org.chancery.features.registers.conformance.WitnessState.MapChange;
 import org.chancery.features.registers.conformance.WitnessState.Rules;
 import org.chancery.ledger.LedgerException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Rebuilds the state map from public records, and checks declarations, loads, roots and the steps of cases against it.
@@ -129,10 +129,10 @@ final class RegisterChecker implements ModuleChecker {
         JsonNode rules =
                 JsonCodec.parse(declaration.getBytes(StandardCharsets.UTF_8)).path("register");
         Map<String, String> invariants = new TreeMap<>();
-        rules.path("invariants").forEachEntry((name, condition) -> invariants.put(name, condition.asText()));
-        boolean personal = rules.path("visibility").asText().equals("personal");
+        rules.path("invariants").forEachEntry((name, condition) -> invariants.put(name, condition.asString("")));
+        boolean personal = rules.path("visibility").asString("").equals("personal");
         return new Rules(
-                rules.path("visibility").asText().equals("open"),
+                rules.path("visibility").asString("").equals("open"),
                 personal || hidKeys,
                 personal
                         ? List.of()
@@ -144,7 +144,7 @@ final class RegisterChecker implements ModuleChecker {
     }
 
     private static List<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).toList();
+        return array.valueStream().map(node -> node.asString("")).toList();
     }
 
     private void approve(Event event) {

@@ -1,6 +1,5 @@
 package org.chancery.features.registers.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +21,7 @@ import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 import org.chancery.features.registers.RegisterLoadService;
+import tools.jackson.databind.JsonNode;
 
 /** Parses and validates the file that declares a register. */
 final class DeclarationParser {
@@ -66,12 +66,11 @@ final class DeclarationParser {
         JsonNode rules = JsonCodec.parse(text.getBytes(StandardCharsets.UTF_8)).path("register");
         require(rules.toString().length() <= MAX_RULES_LENGTH, "declaration.too-large", "");
         require(form.id().matches(TemplateProperties.CODE), "declaration.name", form.id());
-        rules.fieldNames().forEachRemaining(name -> require(RULES.contains(name), "declaration.rule", name));
-        String visibility = rules.path("visibility").asText("closed");
+        rules.propertyNames().forEach(name -> require(RULES.contains(name), "declaration.rule", name));
+        String visibility = rules.path("visibility").asString("closed");
         require(visibility.matches("open|closed|personal"), "declaration.rule", "visibility");
         if (visibility.equals("personal")) {
-            rules.fieldNames()
-                    .forEachRemaining(name -> require(
+            rules.propertyNames().forEach(name -> require(
                             name.matches("key|visibility|custodian|readers|subjectAccess"),
                             "declaration.personal-rule",
                             name));
@@ -79,16 +78,16 @@ final class DeclarationParser {
         RegisterDeclaration declaration = new RegisterDeclaration(
                 form.id(),
                 form.fields(),
-                rules.path("key").asText(),
+                rules.path("key").asString(""),
                 RegisterDeclaration.Visibility.valueOf(visibility.toUpperCase(Locale.ROOT)),
-                rules.path("custodian").asText(),
+                rules.path("custodian").asString(""),
                 names(rules, "indexes"),
                 Optional.of(rules.path("fileHash"))
                         .filter(name -> !name.isMissingNode())
-                        .map(JsonNode::asText),
+                        .map(node -> node.asString("")),
                 names(rules, "writers"),
                 names(rules, "readers"),
-                rules.path("subjectAccess").booleanValue(),
+                rules.path("subjectAccess").booleanValue(false),
                 names(rules, "overrideHolds"),
                 conditions(rules, "invariants"),
                 documents(rules.path("documents"), form));
@@ -107,10 +106,10 @@ final class DeclarationParser {
     private static List<String> list(JsonNode rules, String rule) {
         JsonNode list = rules.path(rule);
         require(
-                list.isMissingNode() || list.isArray() && list.valueStream().allMatch(JsonNode::isTextual),
+                list.isMissingNode() || list.isArray() && list.valueStream().allMatch(JsonNode::isString),
                 "declaration.rule",
                 rule);
-        return list.valueStream().map(JsonNode::asText).toList();
+        return list.valueStream().map(node -> node.asString("")).toList();
     }
 
     private static List<DocumentType> documents(JsonNode object, FormSchema form) {
@@ -121,8 +120,8 @@ final class DeclarationParser {
                     name,
                     list(json, "fields"),
                     list(json, "disclose"),
-                    json.path("validUntil").asText(),
-                    json.path("suspendedIf").asText(),
+                    json.path("validUntil").asString(""),
+                    json.path("suspendedIf").asString(""),
                     conditions(json, "predicates"));
             boolean expiryFits = type.validUntil().isEmpty()
                     || type.fields().contains(type.validUntil())
@@ -170,8 +169,8 @@ final class DeclarationParser {
         require(object.isMissingNode() || object.isObject(), "declaration.rule", rule);
         SortedMap<String, String> conditions = new TreeMap<>();
         object.forEachEntry((name, condition) -> {
-            require(name.matches(TemplateProperties.CODE) && condition.isTextual(), "declaration.rule", rule);
-            conditions.put(name, condition.asText());
+            require(name.matches(TemplateProperties.CODE) && condition.isString(), "declaration.rule", rule);
+            conditions.put(name, condition.asString(""));
         });
         return Collections.unmodifiableSortedMap(conditions);
     }

@@ -1,6 +1,5 @@
 package org.chancery.features.registers.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -17,6 +16,7 @@ import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 import org.chancery.features.registers.RegisterService.Change;
 import org.chancery.ledger.Sha256;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A stored version of an entry. {@code docs/reference/extracts.md} specifies its document, key hash and map value.
@@ -118,17 +118,17 @@ record EntryVersion(
                 .forEachEntry((field, ciphertext) -> personal.put(
                         field,
                         new PersonalValue.Encrypted(
-                                Base64.getDecoder().decode(ciphertext.asText()),
-                                document.path("personal").path(field).asText())));
+                                Base64.getDecoder().decode(ciphertext.asString("")),
+                                document.path("personal").path(field).asString(""))));
         return new EntryVersion(
-                document.path("register").asText(),
-                document.path("key").asText(),
-                document.path("version").asInt(),
-                Change.valueOf(document.path("change").asText()),
-                LocalDate.parse(document.path("validFrom").asText()),
+                document.path("register").asString(""),
+                document.path("key").asString(""),
+                document.path("version").asInt(0),
+                Change.valueOf(document.path("change").asString("")),
+                LocalDate.parse(document.path("validFrom").asString("")),
                 (Map<String, Object>) CaseValueCodec.decode(document.path("values")),
                 personal,
-                document.path("salt").asText(),
+                document.path("salt").asString(""),
                 recordedAt,
                 source,
                 documentText);

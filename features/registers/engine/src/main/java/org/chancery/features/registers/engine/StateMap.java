@@ -1,6 +1,5 @@
 package org.chancery.features.registers.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -38,6 +37,7 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * This node's Merkle map of register entries, case statuses and access logs, at the latest recorded root (ADR 0060). It is derived
@@ -193,7 +193,7 @@ final class StateMap implements AutoCloseable {
 
     private Instant recordTime(long leaf) {
         return Instant.parse(
-                JsonCodec.parseRecord(ledger.leaf(leaf)).path("time").asText());
+                JsonCodec.parseRecord(ledger.leaf(leaf)).path("time").asString(""));
     }
 
     /** Brings the stored pages to a recorded root; false if that needs another call. */
@@ -262,8 +262,8 @@ final class StateMap implements AutoCloseable {
                 case "status" ->
                     updates.add(new Update(
                             slotOfKey(STATUSES, event.inherited("case")),
-                            event.members().at("/facts/status").asText() + " " + record.index() + " "
-                                    + event.header().path("time").asText()));
+                            event.members().at("/facts/status").asString("") + " " + record.index() + " "
+                                    + event.header().path("time").asString("")));
                 default -> {}
             }
         }
@@ -272,8 +272,8 @@ final class StateMap implements AutoCloseable {
 
     private static Update toUpdate(String register, JsonNode entry) {
         return new Update(
-                slot(register, entry.path("keyHash").asText()),
-                entry.path("value").asText());
+                slot(register, entry.path("keyHash").asString("")),
+                entry.path("value").asString(""));
     }
 
     private static Hash slotOfKey(String register, String key) {

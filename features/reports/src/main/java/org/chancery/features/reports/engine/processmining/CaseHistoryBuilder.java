@@ -1,6 +1,5 @@
 package org.chancery.features.reports.engine.processmining;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import org.chancery.features.reports.api.CaseHistory.DecisionEvaluation;
 import org.chancery.features.reports.api.CaseHistory.Event;
 import org.chancery.features.reports.api.CaseHistory.EventType;
 import org.chancery.features.reports.api.CaseHistory.Step;
+import tools.jackson.databind.JsonNode;
 
 /** Builds a case's history from its transitions, added in ledger order (docs/reference/records.md). */
 final class CaseHistoryBuilder {
@@ -51,7 +51,7 @@ final class CaseHistoryBuilder {
     void add(ParsedTransition transition) {
         if (transition.type().equals("status")) {
             outcome = Status.valueOf(
-                    transition.members().path("facts").path("status").asText());
+                    transition.members().path("facts").path("status").asString(""));
         } else if (!ended && transition.inherited("process").equals(service)) {
             // the next leader's clock may be behind the last one's
             now = transition.at().isAfter(now) ? transition.at() : now;
@@ -134,8 +134,8 @@ final class CaseHistoryBuilder {
     private static DecisionEvaluation toDecision(ParsedTransition transition) {
         JsonNode decision = transition.members().path("decision");
         return new DecisionEvaluation(
-                decision.path("key").asText(),
-                decision.path("model").asText(),
+                decision.path("key").asString(""),
+                decision.path("model").asString(""),
                 ParsedTransition.texts(decision.path("rules")));
     }
 

@@ -2,8 +2,6 @@ package org.chancery.features.reports.engine.processmining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +18,8 @@ import org.chancery.features.reports.api.CaseHistory.Kind;
 import org.chancery.features.reports.api.CaseHistory.Step;
 import org.chancery.features.reports.api.ProcessMiningService.Analysis;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Test records are comma-separated transitions, each with a type, an element and NAME=VALUE members. */
 class CaseHistoryBuilderTest {
