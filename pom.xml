@@ -60,6 +60,8 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <springdoc.version>3.1.0</springdoc.version>
+    <!-- The version that springdoc uses. -->
+    <swagger.version>2.2.52</swagger.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
@@ -98,6 +100,27 @@
         <groupId>com.vaadin</groupId>
         <artifactId>vaadin-spring</artifactId>
         <version>${vaadin.spring.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.vaadin</groupId>
+        <artifactId>vaadin-core</artifactId>
+        <version>${vaadin.components.version}</version>
+        <exclusions>
+          <!-- no development server, no Copilot in the product -->
+          <exclusion>
+            <groupId>com.vaadin</groupId>
+            <artifactId>vaadin-dev</artifactId>
+          </exclusion>
+          <!-- unused -->
+          <exclusion>
+            <groupId>com.vaadin</groupId>
+            <artifactId>collaboration-engine</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.vaadin</groupId>
+            <artifactId>vaadin-ai-components-flow</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.vaadin</groupId>
@@ -176,6 +199,27 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Pinned, because the other dependencies ask for different versions -->
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.21.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>1.8.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.core.v3</groupId>
+        <artifactId>swagger-annotations-jakarta</artifactId>
+        <version>${swagger.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
@@ -250,12 +294,27 @@
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>twin-console</artifactId>
+        <artifactId>console-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>twin-console</artifactId>
+        <artifactId>console-screens</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>console-portal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>console-app</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>console-app</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

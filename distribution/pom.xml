@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-app</artifactId>
     </dependency>
     <!-- The installed features. -->
     <dependency>

@@ -20,7 +20,6 @@
   <modules>
     <module>ratings</module>
     <module>alerts</module>
-    <module>city</module>
     <module>reports</module>
     <module>registers</module>
     <module>registers/engine</module>
@@ -34,8 +33,18 @@
 
   <dependencies>
     <dependency>
+      <!-- With the libraries that appear in its API: Vaadin, Spring MVC, jsoup, picocli and Jackson. -->
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swagger.core.v3</groupId>
+      <artifactId>swagger-annotations-jakarta</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>console-app</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
@@ -61,7 +70,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-app</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -160,7 +160,7 @@
     <dependency>
       <!-- It reads the shipped packs. -->
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-kit</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -178,7 +178,11 @@
       <exclusions>
         <exclusion>
           <groupId>org.chancery</groupId>
-          <artifactId>twin-console</artifactId>
+          <artifactId>console-app</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.chancery</groupId>
+          <artifactId>console-kit</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

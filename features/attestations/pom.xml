@@ -23,6 +23,16 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
+      <!-- The version that Spring Security uses. -->
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+      <version>10.9.1</version>
+    </dependency>
+    <dependency>
       <groupId>com.authlete</groupId>
       <artifactId>sd-jwt</artifactId>
       <version>1.11</version>

@@ -18,6 +18,12 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
+      <!-- Reads the YAML of OpenAPI descriptions. -->
+      <groupId>io.swagger.core.v3</groupId>
+      <artifactId>swagger-core-jakarta</artifactId>
+      <version>${swagger.version}</version>
+    </dependency>
+    <dependency>
       <groupId>dev.failsafe</groupId>
       <artifactId>failsafe</artifactId>
       <version>3.3.2</version>

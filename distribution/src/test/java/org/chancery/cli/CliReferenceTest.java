@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.chancery.terminal.CliTerminal;
 import org.chancery.testkit.GeneratedPage;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;

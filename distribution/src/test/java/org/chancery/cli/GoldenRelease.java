@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.chancery.ledger.raft.storage.DataFiles;
+import org.chancery.terminal.CliTerminal;
 
 /** The files that a release wrote, and that all later ones must read. See {@code docs/reference/formats.md}. */
 record GoldenRelease(Path directory) {

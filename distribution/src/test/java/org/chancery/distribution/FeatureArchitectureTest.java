@@ -20,7 +20,7 @@ class FeatureArchitectureTest {
             .resideInAnyPackage("..console..", "..eventlog..", "..api..")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                            "org.chancery",
+                            "org.chancery.startup",
                             "org.chancery.engine.*..",
                             "org.chancery.ledger.*..",
                             "org.chancery.processes..",

@@ -59,15 +59,17 @@ public final class MainSources {
         List<Path> modules = new ArrayList<>(List.of(parent));
         Matcher child = MODULE.matcher(Files.readString(parent.resolve("pom.xml")));
         while (child.find()) {
-            if (!parent.endsWith("features") || isShipped(child.group(1).split("/")[0])) {
+            boolean optional = parent.endsWith("features") || child.group(1).equals("twin");
+            if (!optional || isShipped(parent.resolve(child.group(1).split("/")[0]))) {
                 modules.addAll(modules(parent.resolve(child.group(1))));
             }
         }
         return modules;
     }
 
-    private static boolean isShipped(String feature) throws IOException {
+    private static boolean isShipped(Path feature) throws IOException {
+        String afterParent = Files.readString(feature.resolve("pom.xml")).split("</parent>")[1];
         return Files.readString(GeneratedPage.repositoryRoot().resolve("distribution/pom.xml"))
-                .contains("<artifactId>" + feature + "</artifactId>");
+                .contains(afterParent.strip().lines().findFirst().orElseThrow());
     }
 }

@@ -146,7 +146,7 @@ class ConsoleMessagesTest {
     private static Properties bundle(String language) throws IOException {
         Properties texts = new Properties();
         for (Path file : MainSources.files("resources", "messages_" + language + ".properties")) {
-            if (MainSources.relativePath(file).matches("features/.*|.*/console/.*")) {
+            if (MainSources.relativePath(file).matches("(features|twin-console/twin)/.*|.*/console/.*")) {
                 texts.load(new StringReader(Files.readString(file)));
             }
         }

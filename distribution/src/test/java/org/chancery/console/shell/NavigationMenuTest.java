@@ -72,7 +72,7 @@ class NavigationMenuTest {
     @Test
     void everyItemHasAnIconThatIsDrawn() throws IOException {
         String icons =
-                Files.readString(Path.of("../twin-console/src/main/resources/META-INF/resources/console/icons.css"));
+                Files.readString(Path.of("../twin-console/app/src/main/resources/META-INF/resources/console/icons.css"));
         assertThat(ITEMS)
                 .filteredOn(item -> !icons.contains("[data-icon='" + item.icon() + "']"))
                 .isEmpty();

@@ -11,8 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.cli.CliTerminal;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.engine.ShardRegistry;
 import org.chancery.features.voting.belenios.Ballot;
 import org.chancery.features.voting.belenios.ElectionParameters;
@@ -25,6 +24,7 @@ import org.chancery.perf.ParallelTasks;
 import org.chancery.perf.Timing;
 import org.chancery.perf.faults.ChildJvms;
 import org.chancery.perf.faults.MultiProcessCluster;
+import org.chancery.terminal.CliTerminal;
 
 /**
  * Holds an election on three nodes, kills the leader when half of the ballots are in, and verifies the result offline.

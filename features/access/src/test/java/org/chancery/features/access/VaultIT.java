@@ -31,7 +31,7 @@ import org.chancery.audit.VerifyCommand;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AesGcm;

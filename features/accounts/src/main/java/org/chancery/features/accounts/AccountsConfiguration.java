@@ -2,8 +2,6 @@ package org.chancery.features.accounts;
 
 import java.time.Clock;
 import java.util.Optional;
-import org.chancery.ChanceryProperties;
-import org.chancery.DataDirectoryMode;
 import org.chancery.audit.FinalityProver;
 import org.chancery.engine.Engine;
 import org.chancery.features.accounts.bank.Bank;
@@ -12,6 +10,8 @@ import org.chancery.features.accounts.bank.OrderVerifier;
 import org.chancery.features.accounts.bank.SimulatedBank;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.startup.DataDirectory;
+import org.chancery.startup.DataDirectoryMode;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -27,7 +27,7 @@ class AccountsConfiguration {
 
     @Bean
     BankScheduler bankScheduler(
-            Engine engine, BankProperties settings, ChanceryProperties node, Environment environment, Clock clock) {
+            Engine engine, BankProperties settings, DataDirectory data, Environment environment, Clock clock) {
         Optional<Bank> bank = Optional.empty();
         if (!settings.directory().toString().isEmpty()) {
             bank = Optional.of(new DirectoryBank(settings.directory()));
@@ -38,7 +38,7 @@ class AccountsConfiguration {
                     order -> FinalityProver.findPolicy(engine.ledger())
                             .filter(policy -> new OrderVerifier(policy).test(order))
                             .isPresent(),
-                    Optional.of(node.data().resolve("simulated-bank.json")));
+                    Optional.of(data.path().resolve("simulated-bank.json")));
             engine.register(SimulatedBankService.class, shard -> () -> simulated);
             bank = Optional.of(simulated);
         }

@@ -3,11 +3,11 @@ package org.chancery.features.exchange;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.chancery.ChanceryProperties;
-import org.chancery.DataDirectoryMode;
 import org.chancery.engine.Engine;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
+import org.chancery.startup.DataDirectory;
+import org.chancery.startup.DataDirectoryMode;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -22,8 +22,8 @@ class ExchangeConfiguration {
     }
 
     @Bean
-    HttpTransport httpTransport(ExchangeProperties settings, ChanceryProperties node, Environment environment) {
-        return new HttpTransport(secrets(settings, node), isDemo(environment), Duration.ofSeconds(1));
+    HttpTransport httpTransport(ExchangeProperties settings, DataDirectory data, Environment environment) {
+        return new HttpTransport(secrets(settings, data), isDemo(environment), Duration.ofSeconds(1));
     }
 
     @Bean
@@ -33,16 +33,16 @@ class ExchangeConfiguration {
 
     @Bean
     DemoPeerRegistrar demoPeerRegistrar(
-            Engine engine, ExchangeProperties settings, ChanceryProperties node, Environment environment) {
+            Engine engine, ExchangeProperties settings, DataDirectory data, Environment environment) {
         return new DemoPeerRegistrar(
-                engine, secrets(settings, node), isDemo(environment) ? settings.demoPeers() : List.of());
+                engine, secrets(settings, data), isDemo(environment) ? settings.demoPeers() : List.of());
     }
 
     private static boolean isDemo(Environment environment) {
         return DataDirectoryMode.of(environment) == DataDirectoryMode.DEMO;
     }
 
-    private static Path secrets(ExchangeProperties settings, ChanceryProperties node) {
-        return settings.secrets().isEmpty() ? node.data().resolve("endpoints") : Path.of(settings.secrets());
+    private static Path secrets(ExchangeProperties settings, DataDirectory data) {
+        return settings.secrets().isEmpty() ? data.path().resolve("endpoints") : Path.of(settings.secrets());
     }
 }

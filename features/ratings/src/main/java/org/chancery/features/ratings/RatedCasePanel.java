@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.cases.CaseFieldsPanel;
+import org.chancery.console.form.CaseFieldsPanel;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;

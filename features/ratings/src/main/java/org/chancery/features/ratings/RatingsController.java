@@ -1,11 +1,11 @@
 package org.chancery.features.ratings;
 
-import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.facts;
-import static org.chancery.console.portal.HtmlElements.paragraph;
-import static org.chancery.console.portal.HtmlElements.section;
-import static org.chancery.console.portal.HtmlElements.text;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.emptyState;
+import static org.chancery.console.page.HtmlElements.facts;
+import static org.chancery.console.page.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.section;
+import static org.chancery.console.page.HtmlElements.text;
 
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.console.portal.FigureCache;
-import org.chancery.console.portal.HtmlPage;
-import org.chancery.console.portal.HtmlTable;
-import org.chancery.console.portal.PortalModule;
-import org.chancery.console.portal.PortalModule.Link;
-import org.chancery.console.portal.PortalRenderer;
+import org.chancery.console.page.FigureCache;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.HtmlTable;
+import org.chancery.console.page.PortalModule;
+import org.chancery.console.page.PortalModule.Link;
+import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;

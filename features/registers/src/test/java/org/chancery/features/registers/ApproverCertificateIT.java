@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
-import org.chancery.console.security.DemoAccounts;
+import org.chancery.console.account.DemoAccounts;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;

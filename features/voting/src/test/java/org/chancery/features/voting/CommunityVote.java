@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.chancery.cli.CliTerminal;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -32,6 +31,7 @@ import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
+import org.chancery.terminal.CliTerminal;
 
 /** A case of the pack {@code e-voting} that the clerk has accepted. */
 record CommunityVote(Engine engine, String number, String id) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.erasures.ErasureCertificateController;
+import org.chancery.console.privacy.ErasureLinks;
 import org.chancery.console.shell.DownloadResponses;
 import org.chancery.features.access.ConsentService;
 import org.chancery.features.access.ConsentService.Consent;
@@ -123,7 +123,7 @@ class AccessController {
 
     @GetMapping("/" + VAULT_CERTIFICATES + "{id}")
     ResponseEntity<byte[]> certifyVaultErasure(@PathVariable String id) {
-        return ErasureCertificateController.download(id, context.vaults()::certificate);
+        return ErasureLinks.download(id, context.vaults()::certificate);
     }
 
     private static String orEmpty(String text) {

@@ -7,7 +7,7 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.RouteParameters;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.portal.HtmlPage;
+import org.chancery.console.page.HtmlPage;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.EngineException;

@@ -2,7 +2,7 @@ package org.chancery.features.accounts.console;
 
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.portal.HtmlTable;
+import org.chancery.console.page.HtmlTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;

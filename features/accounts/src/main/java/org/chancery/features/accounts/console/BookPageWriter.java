@@ -1,13 +1,13 @@
 package org.chancery.features.accounts.console;
 
-import static org.chancery.console.portal.HtmlElements.anchor;
-import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.facts;
-import static org.chancery.console.portal.HtmlElements.notice;
-import static org.chancery.console.portal.HtmlElements.paragraph;
-import static org.chancery.console.portal.HtmlElements.section;
-import static org.chancery.console.portal.HtmlElements.text;
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.emptyState;
+import static org.chancery.console.page.HtmlElements.facts;
+import static org.chancery.console.page.HtmlElements.notice;
+import static org.chancery.console.page.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.section;
+import static org.chancery.console.page.HtmlElements.text;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -16,8 +16,8 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.chancery.console.portal.HtmlPage;
-import org.chancery.console.portal.HtmlTable;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.HtmlTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.StatisticsFormatter;
 import org.chancery.engine.Actor;

@@ -3,7 +3,7 @@ package org.chancery.features.accounts.console;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.portal.HtmlPage;
+import org.chancery.console.page.HtmlPage;
 
 /** Lists the books that the user may read. */
 @Route(BookPageWriter.CONSOLE_ROOT)

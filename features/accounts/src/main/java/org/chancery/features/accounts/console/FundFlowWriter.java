@@ -1,15 +1,15 @@
 package org.chancery.features.accounts.console;
 
-import static org.chancery.console.portal.HtmlElements.anchor;
-import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.paragraph;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.console.portal.HtmlPage;
+import org.chancery.console.page.HtmlPage;
 import org.chancery.engine.Actor;
 import org.chancery.features.accounts.BookService.Account;
 import org.chancery.features.accounts.BookService.Flow;

@@ -1,10 +1,10 @@
 package org.chancery.features.accounts.console;
 
-import static org.chancery.console.portal.HtmlElements.anchor;
-import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.notice;
-import static org.chancery.console.portal.HtmlElements.section;
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.emptyState;
+import static org.chancery.console.page.HtmlElements.notice;
+import static org.chancery.console.page.HtmlElements.section;
 
 import com.vaadin.flow.component.Html;
 import com.vaadin.flow.component.html.Div;
@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.portal.HtmlElements;
-import org.chancery.console.portal.HtmlPage;
-import org.chancery.console.portal.HtmlTable;
+import org.chancery.console.page.HtmlElements;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.HtmlTable;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.HtmlSelect;

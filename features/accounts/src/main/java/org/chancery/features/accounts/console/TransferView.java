@@ -2,7 +2,7 @@ package org.chancery.features.accounts.console;
 
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
-import org.chancery.console.portal.HtmlPage;
+import org.chancery.console.page.HtmlPage;
 
 /** Shows a transfer with its case and its proof. */
 @Route(AbstractBookView.ROUTE + "/transfers/:id(" + BookContext.TRANSFER + ")")

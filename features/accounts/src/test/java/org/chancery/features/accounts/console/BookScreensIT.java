@@ -29,7 +29,7 @@ import org.chancery.audit.VerifyCommand;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RouteCheck;
 import org.chancery.console.ScreenChecker;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.features.accounts.BookService.Posting;
 import org.chancery.features.accounts.CashPack;
 import org.chancery.features.accounts.PaymentService.Payment;

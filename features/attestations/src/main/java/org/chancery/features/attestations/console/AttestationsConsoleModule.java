@@ -6,31 +6,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.account.PasskeySigner;
 import org.chancery.console.form.SuggestionProvider;
-import org.chancery.console.security.PasskeyService;
-import org.chancery.console.security.SecurityConfiguration;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
+import org.chancery.console.web.OpenEndpoints;
 import org.chancery.engine.Actor;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.annotation.Order;
-import org.springframework.security.config.annotation.web.builders.HttpSecurity;
-import org.springframework.security.web.SecurityFilterChain;
 
 /** Adds the wallet and the case panels, offers presented credentials to forms, and opens the endpoints for wallets. */
 @Configuration(proxyBeanMethods = false)
-record AttestationsConsoleModule(AttestationScreenContext context, PasskeyService passkeys)
+record AttestationsConsoleModule(AttestationScreenContext context, PasskeySigner passkeys)
         implements ConsoleModule, SuggestionProvider {
 
     /** Each request carries its own proof, so these need neither a session nor protection against other sites. */
     @Bean
-    @Order(0)
-    SecurityFilterChain walletFilterChain(HttpSecurity http) throws Exception {
-        return SecurityConfiguration.permitAll(http.securityMatcher(
+    static OpenEndpoints walletEndpoints() {
+        return new OpenEndpoints(List.of(
                 CredentialService.PATH + "/**",
                 IssuerController.ISSUER_METADATA,
                 IssuerController.SERVER_METADATA,

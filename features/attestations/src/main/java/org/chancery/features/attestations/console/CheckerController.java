@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.console.portal.PortalModule;
-import org.chancery.console.portal.PortalRenderer;
-import org.chancery.console.security.ContentSecurityPolicyFilter;
+import org.chancery.console.page.PortalModule;
+import org.chancery.console.page.PortalRenderer;
+import org.chancery.console.web.ContentSecurityPolicy;
 import org.chancery.engine.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.token.Credential;
@@ -82,7 +82,7 @@ class CheckerController implements PortalModule {
 
     @GetMapping("/" + PATH)
     ResponseEntity<String> showChecker(HttpServletRequest request) {
-        ContentSecurityPolicyFilter.replacePolicy(POLICY + "; frame-ancestors 'none'");
+        ContentSecurityPolicy.replace(POLICY + "; frame-ancestors 'none'");
         ResponseEntity.BodyBuilder response =
                 ResponseEntity.ok().contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8));
         Locale locale = PortalRenderer.locale(request);

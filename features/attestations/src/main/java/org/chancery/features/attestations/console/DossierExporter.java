@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.chancery.audit.CaseProofPage;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentService;
 import org.chancery.engine.DocumentService.Document;

@@ -1,11 +1,11 @@
 package org.chancery.features.attestations.console;
 
-import static org.chancery.console.portal.HtmlElements.anchor;
-import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.facts;
-import static org.chancery.console.portal.HtmlElements.list;
-import static org.chancery.console.portal.HtmlElements.paragraph;
-import static org.chancery.console.portal.HtmlElements.section;
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.facts;
+import static org.chancery.console.page.HtmlElements.list;
+import static org.chancery.console.page.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.section;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.console.portal.HtmlPage;
+import org.chancery.console.page.HtmlPage;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseService;

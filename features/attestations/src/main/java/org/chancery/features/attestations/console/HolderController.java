@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.engine.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.dossier.AsicContainer;

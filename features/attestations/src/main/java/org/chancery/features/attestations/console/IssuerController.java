@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.chancery.console.portal.PortalRenderer;
+import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.shell.DownloadResponses;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.EngineException;

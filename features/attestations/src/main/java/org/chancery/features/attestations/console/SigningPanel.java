@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.security.PasskeyService;
+import org.chancery.console.account.PasskeySigner;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.FeedbackArea;
@@ -31,12 +31,12 @@ import org.chancery.features.attestations.pki.PasskeySignature;
 class SigningPanel extends Div implements ConsoleModule.CasePanel {
 
     private final transient AttestationScreenContext context;
-    private final transient PasskeyService passkeys;
+    private final transient PasskeySigner passkeys;
     private final FeedbackArea feedback = new FeedbackArea();
     private final Div content = new Div();
     private transient List<Summary> shown = List.of();
 
-    SigningPanel(AttestationScreenContext context, PasskeyService passkeys) {
+    SigningPanel(AttestationScreenContext context, PasskeySigner passkeys) {
         this.context = context;
         this.passkeys = passkeys;
         addClassName("signing");
@@ -118,16 +118,16 @@ class SigningPanel extends Div implements ConsoleModule.CasePanel {
     }
 
     private void sign(String caseNumber, Summary document, SignatureService.Content content) {
-        PasskeyService.SigningRequest request = passkeys.requestSignature(
+        PasskeySigner.SigningRequest request = passkeys.requestSignature(
                 CurrentUser.get().account(),
                 VaadinServletRequest.getCurrent(),
                 PasskeySignature.challenge(content.bytes()));
         getElement()
-                .executeJs(PasskeyService.SigningRequest.SCRIPT, request.options())
+                .executeJs(PasskeySigner.SigningRequest.SCRIPT, request.options())
                 .then(
                         String.class,
                         response -> feedback.report(context.errors(), () -> {
-                            PasskeyService.Signature made = request.verifier()
+                            PasskeySigner.Signature made = request.verifier()
                                     .apply(response)
                                     .orElseThrow(() -> new EngineException.NotPermitted("signature.wrong", Map.of()));
                             context.signatures()

@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.cli.CommandFailedException;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.engine.template.TemplateProperties;
+import org.chancery.terminal.CommandFailedException;
 
 /**
  * Converts one operation of an OpenAPI 3.0 or 3.1 description to a connector. It follows only references within the file.

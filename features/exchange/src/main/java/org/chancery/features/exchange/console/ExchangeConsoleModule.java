@@ -2,9 +2,9 @@ package org.chancery.features.exchange.console;
 
 import java.util.List;
 import java.util.Set;
-import org.chancery.console.security.FeatureApi;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
+import org.chancery.console.web.FeatureApi;
 import org.chancery.engine.Actor.Role;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;

@@ -10,12 +10,11 @@ import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.erasures.ErasureCertificateController;
-import org.chancery.console.erasures.ErasureDecisionPanel;
-import org.chancery.console.erasures.ErasureFormatter;
-import org.chancery.console.erasures.ErasureRequestBar;
-import org.chancery.console.erasures.ErasureSource;
-import org.chancery.console.erasures.ErasuresView;
+import org.chancery.console.privacy.ErasureDecisionPanel;
+import org.chancery.console.privacy.ErasureFormatter;
+import org.chancery.console.privacy.ErasureLinks;
+import org.chancery.console.privacy.ErasureRequestBar;
+import org.chancery.console.privacy.ErasureSource;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.ErasureService.LegalBasis;
 import org.chancery.engine.ErasureService.State;
@@ -40,7 +39,7 @@ record EntryErasureSource(RegisterContext context, ErasureFormatter formatter)
 
     @GetMapping("/" + CERTIFICATES + "{id}")
     ResponseEntity<byte[]> certificate(@PathVariable String id) {
-        return ErasureCertificateController.download(id, erasures()::certificate);
+        return ErasureLinks.download(id, erasures()::certificate);
     }
 
     @Override
@@ -74,7 +73,7 @@ record EntryErasureSource(RegisterContext context, ErasureFormatter formatter)
 
     @Override
     public Component subjectLink(SubjectErasure erasure) {
-        return ErasuresView.link(
+        return ErasureLinks.link(
                 erasure.target().scope(), "register", erasure.target().scope());
     }
 

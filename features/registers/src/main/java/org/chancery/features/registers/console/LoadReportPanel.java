@@ -2,8 +2,8 @@ package org.chancery.features.registers.console;
 
 import com.vaadin.flow.component.html.Div;
 import java.util.List;
-import org.chancery.console.portal.HtmlElements;
-import org.chancery.console.portal.HtmlTable;
+import org.chancery.console.page.HtmlElements;
+import org.chancery.console.page.HtmlTable;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.Widgets;

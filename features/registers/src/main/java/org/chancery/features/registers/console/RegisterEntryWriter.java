@@ -1,16 +1,16 @@
 package org.chancery.features.registers.console;
 
-import static org.chancery.console.portal.HtmlElements.anchor;
-import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.facts;
-import static org.chancery.console.portal.HtmlElements.field;
-import static org.chancery.console.portal.HtmlElements.form;
-import static org.chancery.console.portal.HtmlElements.input;
-import static org.chancery.console.portal.HtmlElements.notice;
-import static org.chancery.console.portal.HtmlElements.paragraph;
-import static org.chancery.console.portal.HtmlElements.section;
-import static org.chancery.console.portal.HtmlElements.text;
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.emptyState;
+import static org.chancery.console.page.HtmlElements.facts;
+import static org.chancery.console.page.HtmlElements.field;
+import static org.chancery.console.page.HtmlElements.form;
+import static org.chancery.console.page.HtmlElements.input;
+import static org.chancery.console.page.HtmlElements.notice;
+import static org.chancery.console.page.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.section;
+import static org.chancery.console.page.HtmlElements.text;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.console.portal.HtmlPage;
-import org.chancery.console.portal.HtmlTable;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.HtmlTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.chancery.console.cases.FieldValueFormatter;
+import org.chancery.console.form.FieldValueFormatter;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterField;

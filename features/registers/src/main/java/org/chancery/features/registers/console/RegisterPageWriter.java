@@ -1,16 +1,16 @@
 package org.chancery.features.registers.console;
 
-import static org.chancery.console.portal.HtmlElements.anchor;
-import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.text;
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.emptyState;
+import static org.chancery.console.page.HtmlElements.text;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import org.chancery.console.portal.HtmlPage;
-import org.chancery.console.portal.HtmlTable;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.HtmlTable;
 import org.chancery.engine.Actor;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService;

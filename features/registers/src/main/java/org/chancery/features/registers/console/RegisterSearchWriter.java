@@ -1,19 +1,19 @@
 package org.chancery.features.registers.console;
 
-import static org.chancery.console.portal.HtmlElements.anchor;
-import static org.chancery.console.portal.HtmlElements.element;
-import static org.chancery.console.portal.HtmlElements.emptyState;
-import static org.chancery.console.portal.HtmlElements.field;
-import static org.chancery.console.portal.HtmlElements.form;
-import static org.chancery.console.portal.HtmlElements.input;
-import static org.chancery.console.portal.HtmlElements.paragraph;
-import static org.chancery.console.portal.HtmlElements.text;
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.emptyState;
+import static org.chancery.console.page.HtmlElements.field;
+import static org.chancery.console.page.HtmlElements.form;
+import static org.chancery.console.page.HtmlElements.input;
+import static org.chancery.console.page.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.text;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.console.portal.HtmlPage;
-import org.chancery.console.portal.HtmlTable;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.HtmlTable;
 import org.chancery.engine.Actor;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterField;

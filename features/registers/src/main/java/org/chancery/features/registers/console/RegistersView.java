@@ -5,7 +5,7 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.portal.HtmlPage;
+import org.chancery.console.page.HtmlPage;
 import org.chancery.console.shell.AbstractConsoleView;
 
 /** Lists the registers that the user may read. */

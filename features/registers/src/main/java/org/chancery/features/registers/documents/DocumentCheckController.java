@@ -1,21 +1,21 @@
 package org.chancery.features.registers.documents;
 
-import static org.chancery.console.portal.HtmlElements.facts;
-import static org.chancery.console.portal.HtmlElements.field;
-import static org.chancery.console.portal.HtmlElements.form;
-import static org.chancery.console.portal.HtmlElements.input;
-import static org.chancery.console.portal.HtmlElements.notice;
-import static org.chancery.console.portal.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.facts;
+import static org.chancery.console.page.HtmlElements.field;
+import static org.chancery.console.page.HtmlElements.form;
+import static org.chancery.console.page.HtmlElements.input;
+import static org.chancery.console.page.HtmlElements.notice;
+import static org.chancery.console.page.HtmlElements.paragraph;
 
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.chancery.console.portal.HtmlPage;
-import org.chancery.console.portal.PortalModule;
-import org.chancery.console.portal.PortalModule.Link;
-import org.chancery.console.portal.PortalRenderer;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.PortalModule;
+import org.chancery.console.page.PortalModule.Link;
+import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 import org.chancery.features.registers.IssuedDocumentService.Validity;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.chancery.console.cases.FieldValueFormatter;
+import org.chancery.console.form.FieldValueFormatter;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.value.CaseValues;
 import org.chancery.features.registers.IssuedDocumentService.Field;

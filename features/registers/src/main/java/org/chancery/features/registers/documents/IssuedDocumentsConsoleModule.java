@@ -5,7 +5,7 @@ import com.vaadin.flow.server.VaadinServletRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.chancery.console.documentation.PdfTypesetter;
+import org.chancery.console.delivery.PdfTypesetter;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;

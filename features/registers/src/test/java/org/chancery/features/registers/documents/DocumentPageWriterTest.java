@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.chancery.console.documentation.PdfTypesetter;
+import org.chancery.console.documentation.SerialPdfTypesetter;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.features.registers.IssuedDocumentService.Field;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
@@ -26,7 +26,7 @@ class DocumentPageWriterTest {
 
     private static final String URL = "https://office.example/issued/q83vEjRWeJCrze8SNFZ4kA";
 
-    @ConfigurationPropertiesScan(basePackageClasses = PdfTypesetter.class)
+    @ConfigurationPropertiesScan(basePackageClasses = SerialPdfTypesetter.class)
     static class DefaultSettings {}
 
     @Test
@@ -39,9 +39,9 @@ class DocumentPageWriterTest {
                 new DocumentWording(document, Map.of(), messages, MessageBundles.CHINESE),
                 new DocumentWording(document, Map.of(), messages, MessageBundles.ENGLISH));
 
-        try (var context = new AnnotationConfigApplicationContext(DefaultSettings.class, PdfTypesetter.class);
+        try (var context = new AnnotationConfigApplicationContext(DefaultSettings.class, SerialPdfTypesetter.class);
                 PDDocument pdf =
-                        Loader.loadPDF(context.getBean(PdfTypesetter.class).render(writer.write(URL)))) {
+                        Loader.loadPDF(context.getBean(SerialPdfTypesetter.class).render(writer.write(URL)))) {
             assertThat(pdf.getNumberOfPages()).isGreaterThan(1);
             assertThat(QrCodeScanner.scanFirstPage(pdf)).isEqualTo(URL);
         }

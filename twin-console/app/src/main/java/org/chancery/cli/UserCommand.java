@@ -1,0 +1,229 @@
+package org.chancery.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.UserAccount.TokenScope;
+import org.chancery.terminal.CliTerminal;
+import org.chancery.terminal.NodeApiClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** The command-line equivalent of the 'Users' page. */
+@Command(
+        name = "user",
+        description = {
+            "Manage the user accounts of a running node.",
+            "Roles other than applicant and clerk need a second administrator's approval."
+        })
+final class UserCommand {
+
+    private static final String USERS = "/api/users";
+    private static final String USER_HELP = "A user name or e-mail address.";
+
+    @Mixin
+    private final NodeApiClient client;
+
+    private final CliTerminal terminal;
+
+    /** The options that describe an account's access. */
+    static final class AccessOptions {
+
+        @Option(
+                names = "--department",
+                paramLabel = "CODE",
+                required = true,
+                description = "The department's code in the models, such as `amr`.")
+        private String department;
+
+        @Option(
+                names = "--role",
+                paramLabel = "ROLE",
+                split = ",",
+                description = "One or more of: ${COMPLETION-CANDIDATES}.")
+        private List<Role> roles = new ArrayList<>();
+
+        @Option(
+                names = "--group",
+                paramLabel = "GROUP",
+                split = ",",
+                description = "Task groups. Default for clerks and supervisors: the department's code.")
+        private List<String> groups = new ArrayList<>();
+
+        @Option(names = "--worker", description = "An external task worker, which has tokens and no role.")
+        private boolean worker;
+
+        @Option(names = "--subject", paramLabel = "SUB", description = "The linked OpenID Connect subject.")
+        private String subject = "";
+
+        Map<String, Object> toJson() {
+            List<String> allGroups = new ArrayList<>(groups);
+            if (worker) {
+                allGroups.add(department + "-worker");
+            }
+            return Map.of("department", department, "roles", roles, "groups", allGroups, "providerSubject", subject);
+        }
+    }
+
+    UserCommand(CliTerminal terminal) {
+        this.terminal = terminal;
+        this.client = new NodeApiClient(terminal);
+    }
+
+    @Command(name = "add", description = "Create an account, and mail or print its invitation link.")
+    void add(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Option(names = "--name", paramLabel = "TEXT", required = true, description = "The full name.") String name,
+            @Mixin AccessOptions access)
+            throws InterruptedException {
+        printResult(client.post(USERS, Map.of("username", user, "name", name, "access", access.toJson())));
+    }
+
+    @Command(name = "list", description = "List staff, workers and pending changes.")
+    void list() throws InterruptedException {
+        client.get(USERS).forEach(this::printUser);
+    }
+
+    @Command(name = "assign", description = "Replace an account's department, roles, groups and linked subject.")
+    void assign(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Mixin AccessOptions access)
+            throws InterruptedException {
+        printResult(post(user, "access", access.toJson()));
+    }
+
+    @Command(name = "disable", description = "Disable an account, end its sessions and revoke its tokens.")
+    void disable(@Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user)
+            throws InterruptedException {
+        printResult(post(user, "disable", Map.of()));
+    }
+
+    @Command(name = "enable", description = "Enable a disabled account.")
+    void enable(@Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user)
+            throws InterruptedException {
+        printResult(post(user, "enable", Map.of()));
+    }
+
+    @Command(name = "reset", description = "Remove all of an account's credentials and invite its user again.")
+    void reset(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Option(names = "--print-link", description = "Print the link instead of mailing it.") boolean print)
+            throws InterruptedException {
+        printResult(post(user, "reset?mail=" + !print, Map.of()));
+    }
+
+    @Command(name = "erase", description = "Erase an account, but not its cases. This cannot be undone.")
+    void erase(@Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user)
+            throws InterruptedException {
+        printResult(post(user, "erase", Map.of()));
+    }
+
+    @Command(name = "approve", description = "Approve another administrator's change.")
+    void approve(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Parameters(index = "1", paramLabel = "CHANGE", description = "The id that `user list` shows.") String id)
+            throws InterruptedException {
+        printResult(post(user, "changes/" + NodeApiClient.encode(id) + "/approve", Map.of()));
+    }
+
+    @Command(name = "reject", description = "Reject a pending change.")
+    void reject(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Parameters(index = "1", paramLabel = "CHANGE", description = "The id that `user list` shows.") String id)
+            throws InterruptedException {
+        printResult(post(user, "changes/" + NodeApiClient.encode(id) + "/reject", Map.of()));
+    }
+
+    @Command(name = "add-token", description = "Create a token for a worker and print it.")
+    void addToken(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Parameters(index = "1", paramLabel = "NAME", description = "The token's name.") String name,
+            @Option(
+                            names = "--scope",
+                            paramLabel = "SCOPE",
+                            split = ",",
+                            defaultValue = "WORKER",
+                            description = "`WORKER` (default), `READ` or `WRITE`.")
+                    List<TokenScope> scopes,
+            @Option(
+                            names = "--days",
+                            paramLabel = "DAYS",
+                            defaultValue = "90",
+                            description = "Days until it expires, at most 366. Default: 90.")
+                    int days)
+            throws InterruptedException {
+        terminal.out()
+                .println(post(user, "tokens", Map.of("name", name, "scopes", scopes, "days", days))
+                        .path("token")
+                        .asString());
+    }
+
+    @Command(name = "revoke-token", description = "Revoke a token.")
+    void revokeToken(
+            @Parameters(index = "0", paramLabel = "USER", description = USER_HELP) String user,
+            @Parameters(index = "1", paramLabel = "NAME", description = "The token's name.") String name)
+            throws InterruptedException {
+        printResult(post(user, "tokens/revoke", Map.of("name", name)));
+    }
+
+    private JsonNode post(String user, String action, Map<String, Object> body) throws InterruptedException {
+        return client.post(USERS + "/" + NodeApiClient.encode(user) + "/" + action, body);
+    }
+
+    private void printResult(JsonNode result) {
+        if (!result.hasNonNull("user")) {
+            terminal.print("user.erased");
+            return;
+        }
+        printUser(result.path("user"));
+        String username = result.path("user").path("username").asString();
+        if (result.path("mailed").asBoolean(false)) {
+            terminal.print("users.mailed", username);
+        } else if (!result.path("link").asString("").isEmpty()) {
+            terminal.print("users.link", username);
+            terminal.out().println("  " + result.path("link").asString());
+        }
+    }
+
+    private void printUser(JsonNode user) {
+        String username = user.path("username").asString();
+        terminal.out()
+                .printf(
+                        "%-24s %-9s %s%s%n",
+                        username,
+                        terminal.message("users.status." + user.path("status").asString()),
+                        describe(user.path("access")),
+                        field(user, "tokens"));
+        if (user.hasNonNull("pendingChange")) {
+            JsonNode change = user.path("pendingChange");
+            terminal.print(
+                    "user.pending",
+                    change.path("type").asString(),
+                    describe(change.path("access")),
+                    username,
+                    change.path("id").asString());
+        }
+    }
+
+    private static String describe(JsonNode access) {
+        return Stream.of("department", "roles", "groups", "providerSubject")
+                .map(name -> field(access, name))
+                .collect(Collectors.joining())
+                .strip();
+    }
+
+    /** Returns {@code " name=value"}, or nothing for an empty value. */
+    private static String field(JsonNode parent, String name) {
+        JsonNode node = parent.path(name);
+        String value = node.isArray()
+                ? node.valueStream().map(JsonNode::asString).collect(Collectors.joining(","))
+                : node.asString();
+        return value.isEmpty() ? "" : " " + name + "=" + value;
+    }
+}

@@ -1,0 +1,67 @@
+package org.chancery.console.demo;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.dom.Element;
+import com.vaadin.flow.server.VaadinRequest;
+import java.util.List;
+import org.chancery.console.account.DemoAccounts;
+import org.chancery.console.security.DemoPersonaForm;
+import org.chancery.console.shell.ConsoleModule;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.UserPreferences;
+import org.chancery.console.shell.Widgets;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Profile;
+
+/** Adds the persona switch, and the progress of the example cases, to the header, and shows the tour. */
+@Configuration(proxyBeanMethods = false)
+@Profile("demo")
+record DemoConsoleModule(Engine engine, DemoProgress progress, UiChangeBroadcaster live) implements ConsoleModule {
+
+    @Override
+    public List<Component> headerItems(Actor user) {
+        return progress.percent() < 100 ? List.of(personaSwitch(), progressChip()) : List.of(personaSwitch());
+    }
+
+    @Override
+    public List<Component> banners() {
+        return UserPreferences.cookie(VaadinRequest.getCurrent(), DemoAccounts.TOUR_COOKIE).stream()
+                .<Component>map(caseNumber -> new DemoTourBanner(engine, live, caseNumber))
+                .toList();
+    }
+
+    /** The list is created when it is first opened, so that it does not weigh on every page. */
+    private static Component personaSwitch() {
+        Div control = Widgets.box("persona-switch");
+        String label = control.getTranslation("demo.switch");
+        Element summary = new Element("summary")
+                .setAttribute("class", "bare")
+                .setAttribute("data-icon", "people")
+                .setAttribute("aria-label", label)
+                .setAttribute("title", label);
+        Element details = new Element("details").appendChild(summary);
+        details.addEventListener("toggle", opened -> {
+            if (details.getChildCount() == 1) {
+                details.appendChild(
+                        DemoPersonaForm.list(control, DemoAccounts.ALL).getElement());
+            }
+        });
+        control.getElement().appendChild(details);
+        return control;
+    }
+
+    private Component progressChip() {
+        Span chip = Widgets.span("demo-progress", "");
+        Runnable update = () -> {
+            chip.setText(chip.getTranslation("demo.progress", progress.percent()));
+            chip.setVisible(progress.percent() < 100);
+        };
+        update.run();
+        live.subscribe(chip, update::run);
+        return chip;
+    }
+}

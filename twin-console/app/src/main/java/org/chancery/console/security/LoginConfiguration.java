@@ -1,0 +1,166 @@
+package org.chancery.console.security;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.ReplicatedAccountStore;
+import org.chancery.console.web.FeatureApi;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.LoginService;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerStatus;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+import org.springframework.security.crypto.password.PasswordEncoder;
+
+/** Beans shared by all login methods. */
+@Configuration(proxyBeanMethods = false)
+class LoginConfiguration {
+
+    @Bean
+    PeerBroadcaster peerBroadcaster(Engine engine) {
+        Ledger ledger = engine.ledger();
+        return new PeerBroadcaster(
+                ledger.messaging(),
+                () -> ledger.status().peers().stream()
+                        .map(LedgerStatus.Peer::id)
+                        .toList());
+    }
+
+    @Bean
+    LoginAuditBuffer loginAuditBuffer(Engine engine, Clock clock) {
+        String node = engine.ledger().messaging().map(ClusterMessaging::self).orElse("engine-1");
+        return new LoginAuditBuffer(report -> record(report, engine), node, clock);
+    }
+
+    @Bean
+    AccountStore accounts(Engine engine, LoginAuditBuffer auditBuffer) {
+        return new ReplicatedAccountStore(
+                engine,
+                person -> auditBuffer
+                        .findFederatedAccount(person)
+                        .or(() -> engine.logins().findFederatedAccount(person))
+                        .map(FederatedAccounts::fromJson));
+    }
+
+    /** Also enrols federated users as staff, as they have no local account. Both commands are idempotent. */
+    private static void record(LoginService.Report report, Engine engine) {
+        engine.logins().record(report);
+        if (!report.federatedAccounts().isEmpty()) {
+            engine.organisation()
+                    .enrol(report.federatedAccounts().stream()
+                            .map(federated -> FederatedAccounts.fromJson(federated.account())
+                                    .actor())
+                            .toList());
+        }
+    }
+
+    @Bean
+    LoginTicketService loginTicketService(
+            Engine engine,
+            PeerBroadcaster peers,
+            AccountStore accounts,
+            LoginProperties settings,
+            Clock clock,
+            Environment environment,
+            @Value("${server.servlet.session.timeout}") Duration idle) {
+        LoginService logins = engine.logins();
+        return new LoginTicketService(
+                engine.ledger().cipher(),
+                accounts,
+                new FederatedAccounts(settings.provider()),
+                new LoginStatusTracker(
+                        peers, ticket -> hasStarted(logins, ticket), ticket -> hasEnded(logins, ticket), clock, idle),
+                clock,
+                new LoginTicketService.Limits(idle, settings.maxLifetime()),
+                environment.acceptsProfiles(Profiles.of("demo")));
+    }
+
+    private static boolean hasStarted(LoginService logins, LoginTicket ticket) {
+        try {
+            return logins.hasStarted(ticket.login().toString());
+        } catch (EngineException unreadable) {
+            return false;
+        }
+    }
+
+    /** Without its database, a node relies on revocations from its peers. It then serves only an error page. */
+    private static boolean hasEnded(LoginService logins, LoginTicket ticket) {
+        try {
+            return logins.hasEnded(ticket.login().toString())
+                    || ticket.passkey()
+                            .filter(id -> logins.findPasskey(id).isEmpty())
+                            .isPresent();
+        } catch (EngineException unreadable) {
+            return false;
+        }
+    }
+
+    @Bean
+    LoginSessionRegistry loginSessionRegistry(
+            LoginTicketService tickets, PeerBroadcaster peers, LoginAuditBuffer auditBuffer, LoginProperties settings) {
+        return new LoginSessionRegistry(tickets, peers, auditBuffer, settings.maxSessions());
+    }
+
+    @Bean
+    LoginMaintenanceScheduler loginMaintenanceScheduler(
+            LoginAuditBuffer auditBuffer, LoginSessionRegistry sessionRegistry, LoginProperties settings) {
+        return new LoginMaintenanceScheduler(auditBuffer, sessionRegistry, settings.auditInterval());
+    }
+
+    @Bean
+    FailedLoginRecorder failedLoginRecorder(AccountStore accounts, LoginAuditBuffer auditBuffer) {
+        return new FailedLoginRecorder(accounts, auditBuffer);
+    }
+
+    @Bean
+    PasskeyService passkeys(
+            Engine engine,
+            AccountStore accounts,
+            LoginTicketService tickets,
+            LoginSessionRegistry sessionRegistry,
+            Clock clock) {
+        return new PasskeyService(engine.logins(), accounts, tickets, sessionRegistry, clock);
+    }
+
+    @Bean
+    SecondFactorService secondFactorService(LoginProperties settings, PeerBroadcaster peers, Clock clock) {
+        return new SecondFactorService(settings.secondFactorRoles(), peers, clock);
+    }
+
+    @Bean
+    PasswordReauthenticator passwordReauthenticator(PasswordAuthenticationProvider passwords) {
+        return new PasswordReauthenticator(passwords);
+    }
+
+    @Bean
+    PasswordPolicy passwordPolicy(PasswordEncoder encoder) {
+        return new PasswordPolicy(encoder);
+    }
+
+    @Bean
+    ApiTokenIssuer apiTokenIssuer(Engine engine, Clock clock) {
+        return new ApiTokenIssuer(engine.accounts(), clock);
+    }
+
+    @Bean
+    ApiAuthenticationManager apiAuthenticationManager(
+            AccountStore accounts,
+            PasswordAuthenticationProvider passwords,
+            SecondFactorService secondFactor,
+            List<FeatureApi> apis,
+            Clock clock) {
+        return new ApiAuthenticationManager(accounts, passwords, secondFactor, apis, clock);
+    }
+
+    @Bean
+    NodeTokenVerifier nodeTokenVerifier(OperatorToken token, Environment environment) {
+        return new NodeTokenVerifier(token, !environment.acceptsProfiles(Profiles.of("demo")));
+    }
+}

@@ -1,0 +1,211 @@
+package org.chancery.console.security;
+
+import com.vaadin.flow.component.AttachEvent;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Code;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.login.LoginForm;
+import com.vaadin.flow.component.login.LoginI18n;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.Route;
+import com.vaadin.flow.server.VaadinServletRequest;
+import com.vaadin.flow.server.auth.AnonymousAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.console.account.DemoAccounts;
+import org.chancery.console.account.PasskeySigner;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.PortalPaths;
+import org.chancery.console.shell.PublicLayout;
+import org.chancery.console.shell.UnsentInputStorage;
+import org.chancery.console.shell.Widgets;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+
+/** The login page. Under the demo profile it also lists the demo users. */
+@Route(value = "login", layout = PublicLayout.class)
+@AnonymousAllowed
+public class LoginView extends AbstractConsoleView implements BeforeEnterObserver {
+
+    private static final Set<String> MAIN_PERSONAS =
+            Set.of("founder", "registrar", "supervisor", "analyst", "auditor", "admin");
+
+    private final LoginForm form = new LoginForm();
+    private final Div errorArea = new Div();
+    private final transient PasskeyService passkeys;
+
+    /** The reason why a passkey or identity provider login failed. */
+    enum LoginError {
+        PASSKEY_NOT_SHOWN,
+        PASSKEY_REFUSED,
+        PASSKEYS_AWAY,
+        PROVIDER_AWAY,
+        PROVIDER_REFUSED,
+        PROVIDER_SINGLE_FACTOR,
+        NOT_LINKED,
+        PROVIDER_NOT_TOLD,
+        NO_GRANT
+    }
+
+    /** The reason why another page has sent the user here. */
+    public enum LoginNotice {
+        PASSWORD_SET,
+        REGISTERED,
+        ACCOUNT_CLOSED
+    }
+
+    public LoginView(Environment environment, LoginProperties settings, PasskeyService passkeys) {
+        super("login.title");
+        this.passkeys = passkeys;
+        addClassName("login");
+        form.setAction("login");
+        form.setForgotPasswordButtonVisible(false);
+        form.setI18n(i18n("login.wrong.title", t("login.wrong.text")));
+        add(new H1(t("login.title")), errorArea, form, accountLinks(settings), alternativeMethods(settings.provider()));
+        add(new Paragraph(PortalPaths.link(PortalPaths.HOME, t("login.portal"))));
+        if (environment.acceptsProfiles(Profiles.of("demo"))) {
+            addComponentAtIndex(2, demoSection());
+        }
+    }
+
+    /** Redirects the browser to the login page with an error. */
+    static void redirectWithError(LoginError error, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        response.sendRedirect(request.getContextPath() + "/login?trouble=" + error);
+    }
+
+    /** Opens the login page from another view. */
+    public static void openWith(LoginNotice notice) {
+        UI.getCurrent().getPage().setLocation("login?done=" + notice);
+    }
+
+    private Div accountLinks(LoginProperties settings) {
+        Div links = Widgets.box("account-links", new Anchor("recover", t("recover.link")));
+        if (settings.selfRegistration()) {
+            links.add(new Anchor("register", t("register.title")));
+        }
+        return links;
+    }
+
+    private void showError(LoginError error) {
+        errorArea.removeAll();
+        errorArea.add(MessageBanner.problem(t("login.trouble"), t("login.trouble." + error)));
+    }
+
+    private Div alternativeMethods(LoginProperties.Provider provider) {
+        NativeButton passkey = new ActionButton("with-passkey", t("login.passkey"), this::requestPasskey);
+        Div methods = Widgets.box("other-ways", new Paragraph(t("login.or")), passkey);
+        if (provider.isConfigured()) {
+            Anchor providerLink =
+                    new Anchor(OidcLoginFilter.LOGIN_PATH.substring(1), t("login.provider", provider.name()));
+            providerLink.setId("with-provider");
+            providerLink.setRouterIgnore(true);
+            providerLink.addClassName("action");
+            methods.add(providerLink);
+        }
+        return methods;
+    }
+
+    private void requestPasskey() {
+        errorArea.removeAll();
+        HttpServletRequest request = VaadinServletRequest.getCurrent();
+        PasskeyChallenge challenge = passkeys.newChallenge(request);
+        request.getSession().setAttribute(PasskeyLoginFilter.CHALLENGE, challenge);
+        // responds only on failure: a successful login ends the session that would get the response
+        getElement()
+                .executeJs(
+                        "return " + PasskeySigner.MODULE
+                                + ".then((passkeys) => passkeys.signIn($0)).then(() => new Promise(() => {}))",
+                        passkeys.requestOptions(challenge))
+                .then(never -> {}, failure -> showError(LoginError.PASSKEY_NOT_SHOWN));
+    }
+
+    /** Clears the unsaved input of the tab's previous user. */
+    @Override
+    protected void onAttach(AttachEvent attached) {
+        UnsentInputStorage.clearOtherUsers(attached.getUI());
+    }
+
+    @Override
+    public void beforeEnter(BeforeEnterEvent event) {
+        var parameters = event.getLocation().getQueryParameters().getParameters();
+        Stream.of(LoginError.values())
+                .filter(error -> parameters.getOrDefault("trouble", List.of()).contains(error.name()))
+                .forEach(this::showError);
+        Stream.of(LoginNotice.values())
+                .filter(notice -> parameters.getOrDefault("done", List.of()).contains(notice.name()))
+                .forEach(notice -> {
+                    errorArea.removeAll();
+                    errorArea.add(MessageBanner.done(t("login.done." + notice), ""));
+                });
+        form.setError(Stream.of("error", "locked", "busy").anyMatch(parameters::containsKey));
+        if (parameters.containsKey("locked")) {
+            form.setI18n(i18n("login.locked.title", lockoutMessage(parameters)));
+        } else if (parameters.containsKey("busy")) {
+            form.setI18n(i18n("login.busy.title", t("login.busy.text")));
+        }
+    }
+
+    /** The URL can be forged, so only values that the throttle could have produced are displayed. */
+    private String lockoutMessage(Map<String, List<String>> parameters) {
+        long maxMinutes = LoginThrottle.WINDOW.toMinutes();
+        String given = parameters.getOrDefault("minutes", List.of("")).getFirst();
+        long minutes = given.matches("\\d") ? Math.clamp(Long.parseLong(given), 1, maxMinutes) : maxMinutes;
+        return switch (parameters.get("locked").getFirst()) {
+            case "name" -> t("login.locked.name", minutes);
+            case "network" -> t("login.locked.network", minutes);
+            default -> t("login.locked.here", minutes);
+        };
+    }
+
+    private LoginI18n i18n(String title, String text) {
+        LoginI18n texts = LoginI18n.createDefault();
+        LoginI18n.Form labels = texts.getForm();
+        labels.setTitle("");
+        labels.setUsername(t("users.username"));
+        labels.setPassword(t("login.password"));
+        labels.setSubmit(t("login.submit"));
+        texts.setForm(labels);
+        LoginI18n.ErrorMessage message = texts.getErrorMessage();
+        message.setTitle(t(title));
+        message.setMessage(text);
+        message.setUsername(t("login.username.missing"));
+        message.setPassword(t("login.password.missing"));
+        texts.setErrorMessage(message);
+        return texts;
+    }
+
+    private com.vaadin.flow.component.html.Section demoSection() {
+        var section = new com.vaadin.flow.component.html.Section();
+        section.addClassName("demo");
+        Paragraph instructions = new Paragraph(t("login.demo.text") + " ");
+        instructions.add(new Code(DemoAccounts.PASSWORD));
+        DemoPersonaForm tour = DemoPersonaForm.single("founder", t("tour.start"));
+        tour.setId("start-tour");
+        tour.getElement()
+                .executeJs(
+                        "this.onsubmit = () => { document.cookie = $0 + '=new; path=/; samesite=lax'; }",
+                        DemoAccounts.TOUR_COOKIE);
+        Map<Boolean, List<DemoAccounts.DemoUser>> main = DemoAccounts.ALL.stream()
+                .collect(Collectors.partitioningBy(user -> MAIN_PERSONAS.contains(user.username())));
+        NativeDetails others = new NativeDetails(t("demo.more"), DemoPersonaForm.list(this, main.get(false)));
+        section.add(
+                new H2(t("login.demo.title")), tour, DemoPersonaForm.list(this, main.get(true)), others, instructions);
+        return section;
+    }
+}

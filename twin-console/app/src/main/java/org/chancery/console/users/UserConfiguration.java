@@ -1,0 +1,30 @@
+package org.chancery.console.users;
+
+import java.time.Clock;
+import java.util.Optional;
+import org.chancery.console.invitations.InvitationService;
+import org.chancery.console.notifications.MailChannel;
+import org.chancery.console.notifications.SmtpProperties;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Engine;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+
+/** Beans for registration and user administration. */
+@Configuration(proxyBeanMethods = false)
+class UserConfiguration {
+
+    @Bean
+    EmailVerifier emailVerifier(
+            Optional<MailChannel> mail, MessageBundles texts, Clock clock, Environment environment) {
+        return new EmailVerifier(mail, texts, clock, environment.acceptsProfiles(Profiles.of("demo")));
+    }
+
+    @Bean
+    InvitationService invitationService(
+            Engine engine, Optional<MailChannel> mail, SmtpProperties settings, MessageBundles texts, Clock clock) {
+        return new InvitationService(engine.accounts(), mail, settings.console(), texts, clock);
+    }
+}

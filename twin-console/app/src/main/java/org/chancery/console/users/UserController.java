@@ -1,0 +1,161 @@
+package org.chancery.console.users;
+
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.invitations.InvitationService;
+import org.chancery.console.invitations.InvitationService.InvitationResult;
+import org.chancery.console.invitations.UserSummary;
+import org.chancery.console.invitations.UserSummary.AccessFields;
+import org.chancery.console.security.ApiTokenIssuer;
+import org.chancery.engine.AccountService;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.UserAccount;
+import org.chancery.engine.UserAccount.Access;
+import org.chancery.engine.UserAccount.TokenScope;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves user administration as JSON, for {@code chancery user}. A user is identified by user name or pseudonym. */
+@RestController
+@RequestMapping("/api/users")
+@RolesAllowed("ADMINISTRATOR")
+class UserController {
+
+    private final AccountService accounts;
+    private final InvitationService invitations;
+    private final ApiTokenIssuer tokens;
+
+    record NewUser(String username, String name, AccessFields access) {
+
+        NewUser {
+            username = Objects.toString(username, "");
+            name = Objects.toString(name, "");
+            access = access == null ? AccessFields.of(Access.CITIZEN) : access;
+        }
+    }
+
+    record TokenRequest(String name, List<TokenScope> scopes, Integer days) {
+
+        TokenRequest {
+            name = Objects.toString(name, "");
+            scopes = UserSummary.sorted(scopes);
+            days = Objects.requireNonNullElse(days, 90);
+        }
+    }
+
+    UserController(Engine engine, InvitationService invitations, ApiTokenIssuer tokens) {
+        this.accounts = engine.accounts();
+        this.invitations = invitations;
+        this.tokens = tokens;
+    }
+
+    @Operation(summary = "Lists staff, workers and accounts with a pending change")
+    @GetMapping
+    List<UserSummary> listUsers() {
+        return accounts.findManaged().stream().map(UserSummary::of).toList();
+    }
+
+    @Operation(summary = "Returns one account")
+    @GetMapping("/{user}")
+    UserSummary getUser(@PathVariable String user) {
+        return UserSummary.of(find(user));
+    }
+
+    @Operation(summary = "Creates an account and invites its user")
+    @PostMapping
+    InvitationResult createUser(@RequestBody NewUser user, Locale locale) {
+        return invitations.create(
+                CurrentUser.actor(), user.username(), user.name(), user.access().toAccess(), locale);
+    }
+
+    @Operation(summary = "Removes an account's credentials and invites its user again")
+    @PostMapping("/{user}/reset")
+    InvitationResult resetUser(
+            @PathVariable String user, @RequestParam(defaultValue = "true") boolean mail, Locale locale) {
+        return invitations.reset(CurrentUser.actor(), find(user), mail, locale);
+    }
+
+    @Operation(summary = "Replaces an account's department, roles and groups")
+    @PostMapping("/{user}/access")
+    ChangeResult assignAccess(@PathVariable String user, @RequestBody AccessFields access) {
+        return change(user, (actor, person) -> accounts.assign(actor, person, access.toAccess()));
+    }
+
+    @Operation(summary = "Disables an account and ends its sessions and tokens")
+    @PostMapping("/{user}/disable")
+    ChangeResult disableUser(@PathVariable String user) {
+        return change(user, accounts::disable);
+    }
+
+    @Operation(summary = "Enables an account")
+    @PostMapping("/{user}/enable")
+    ChangeResult enableUser(@PathVariable String user) {
+        return change(user, accounts::enable);
+    }
+
+    @Operation(summary = "Erases an account permanently")
+    @PostMapping("/{user}/erase")
+    ChangeResult eraseUser(@PathVariable String user) {
+        return change(user, accounts::erase);
+    }
+
+    @Operation(summary = "Approves a pending change as the second administrator")
+    @PostMapping("/{user}/changes/{id}/approve")
+    ChangeResult approveChange(@PathVariable String user, @PathVariable String id) {
+        return change(user, (actor, person) -> accounts.approve(actor, person, id));
+    }
+
+    @Operation(summary = "Rejects a pending change")
+    @PostMapping("/{user}/changes/{id}/reject")
+    ChangeResult rejectChange(@PathVariable String user, @PathVariable String id) {
+        return change(user, (actor, person) -> accounts.reject(actor, person, id));
+    }
+
+    @Operation(summary = "Creates a token for a worker")
+    @PostMapping("/{user}/tokens")
+    Map<String, String> createToken(@PathVariable String user, @RequestBody TokenRequest token) {
+        UserAccount owner = find(user);
+        if (!owner.access().isWorker()) { // otherwise a token could extend its own scope and lifetime
+            throw new EngineException.NotPermitted("token.not-yours", Map.of());
+        }
+        return Map.of(
+                "token",
+                tokens.issue(CurrentUser.actor(), owner, token.name(), Set.copyOf(token.scopes()), token.days()));
+    }
+
+    @Operation(summary = "Revokes the token with the given name")
+    @PostMapping("/{user}/tokens/revoke")
+    ChangeResult revokeToken(@PathVariable String user, @RequestBody TokenRequest token) {
+        return change(user, (actor, person) -> accounts.revokeToken(actor, person, token.name()));
+    }
+
+    /** @param user empty if the account was erased */
+    record ChangeResult(Optional<UserSummary> user) {}
+
+    private ChangeResult change(String user, BiConsumer<Actor, String> command) {
+        String personId = find(user).personId();
+        command.accept(CurrentUser.actor(), personId);
+        return new ChangeResult(accounts.findByPersonId(personId).map(UserSummary::of));
+    }
+
+    private UserAccount find(String user) {
+        return accounts.findByPersonId(user)
+                .or(() -> accounts.findByUsername(user))
+                .orElseThrow(() -> new EngineException.NotFound("account", ""));
+    }
+}

@@ -1,0 +1,2 @@
+/** Interfaces with which a feature sends mail and typesets PDF files. */
+package org.chancery.console.delivery;

@@ -1,0 +1,23 @@
+package org.chancery.console.shell;
+
+import com.vaadin.flow.component.html.Span;
+import org.chancery.engine.CaseService;
+
+/** A tag that shows a case's public status. */
+public class CaseStatusTag extends Span {
+
+    public CaseStatusTag(CaseService.Status status) {
+        addClassNames(
+                "tag", "tag-" + status.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-'));
+        setText(getTranslation("status." + status));
+    }
+
+    /** Uses the service's own label if it has one: a traffic jam is neither granted nor refused. */
+    public CaseStatusTag(CaseService.Summary summary) {
+        this(summary.status());
+        String key = "outcome." + summary.service() + "." + summary.status();
+        if (!getTranslation(key).equals(key)) {
+            setText(getTranslation(key));
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package org.chancery.console.cases;
+
+import com.vaadin.flow.component.Key;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.textfield.TextField;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.QueryParameters;
+import com.vaadin.flow.router.Route;
+import com.vaadin.flow.router.RouterLink;
+import jakarta.annotation.security.PermitAll;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.console.account.CurrentUser;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.CaseStatusTag;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.PortalPaths;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.Widgets;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelService;
+import org.chancery.engine.ShardRegistry;
+
+/** Lists the cases that the user may see, newest first. The search text and page are in the URL. */
+@Route("cases")
+@PermitAll
+public class CaseListView extends AbstractConsoleView implements BeforeEnterObserver {
+
+    private static final int PAGE_SIZE = 25;
+
+    private final transient Engine engine;
+    private final transient DateTimeFormats time;
+    private final TextField search = new TextField();
+    private final Div list = new Div();
+    private final boolean applicant = CurrentUser.actor().hasRole(Role.APPLICANT);
+    private String query = "";
+    private int page;
+
+    public CaseListView(
+            Engine engine, ShardRegistry shards, DateTimeFormats time, ErrorMessages errors, UiChangeBroadcaster live) {
+        super(CurrentUser.actor().hasRole(Role.APPLICANT) ? "cases.mine" : "cases.title");
+        this.engine = engine;
+        this.time = time;
+        addClassName("wide");
+        search.setLabel(t(applicant ? "cases.search" : "cases.search.staff"));
+        search.setClearButtonVisible(true);
+        search.addKeyPressListener(Key.ENTER, pressed -> navigate(search.getValue(), 0));
+        NativeButton go = new ActionButton(t("cases.search.go"), () -> navigate(search.getValue(), 0));
+        Div bar = Widgets.box("search-bar", search, go);
+        bar.getElement().setAttribute("data-key", "search");
+        bar.getElement().setAttribute("role", "search");
+        add(new H1(t(applicant ? "cases.mine" : "cases.title")), bar, new UnavailableShardsBanner(shards, live), list);
+        if (applicant) {
+            addComponentAtIndex(1, new ApplicationDraftList(engine, time, errors));
+        }
+        live.subscribe(this, this::refresh);
+    }
+
+    @Override
+    public void beforeEnter(BeforeEnterEvent event) {
+        QueryParameters parameters = event.getLocation().getQueryParameters();
+        query = parameters.getSingleParameter("q").orElse("");
+        page = parameters
+                .getSingleParameter("page")
+                .map(CaseListView::parsePage)
+                .orElse(0);
+        search.setValue(query);
+        refresh();
+    }
+
+    private static int parsePage(String text) {
+        return text.matches("\\d{1,6}") ? Integer.parseInt(text) : 0;
+    }
+
+    private void navigate(String searchText, int targetPage) {
+        UI.getCurrent().navigate(CaseListView.class, queryParameters(searchText, targetPage));
+    }
+
+    private static QueryParameters queryParameters(String searchText, int targetPage) {
+        return QueryParameters.simple(
+                targetPage == 0
+                        ? (searchText.isBlank() ? Map.of() : Map.of("q", searchText.strip()))
+                        : Map.of("q", searchText.strip(), "page", String.valueOf(targetPage)));
+    }
+
+    private void refresh() {
+        list.removeAll();
+        // fetch one extra row to detect a next page
+        List<CaseService.Summary> found =
+                engine.cases().list(CurrentUser.actor(), query, page * PAGE_SIZE, PAGE_SIZE + 1);
+        // An issued number is short, so it may also be part of other cases' numbers.
+        List<CaseService.Summary> exact = applicant || page > 0 || query.isBlank()
+                ? List.of()
+                : engine.inboxes().searchCases(CurrentUser.actor(), query);
+        if (found.isEmpty() && exact.isEmpty()) {
+            list.add(emptyState());
+            return;
+        }
+        DataTable rows = DataTable.translated(
+                "cases.title", "case.number", "case.subject", "case.status", "case.started", "case.promised");
+        List<ModelService.Service> services = engine.models().services();
+        Stream.concat(exact.stream(), found.stream().limit(PAGE_SIZE))
+                .distinct()
+                .forEach(summary -> addRow(rows, summary, services));
+        list.add(rows, pager(found.size() > PAGE_SIZE));
+    }
+
+    private Div emptyState() {
+        Div empty = new Div(new Paragraph(t(query.isBlank() ? "cases.none" : "cases.notfound", query)));
+        if (query.isBlank() && applicant) {
+            empty.add(Widgets.styled(PortalPaths.link(PortalPaths.HOME, t("cases.apply")), "action", "primary"));
+        }
+        empty.addClassName("empty");
+        return empty;
+    }
+
+    /** A case without a title field is named after its process, which has a name in one language only. */
+    private String subject(CaseService.Summary summary, List<ModelService.Service> services) {
+        return services.stream()
+                .filter(service -> service.key().equals(summary.service()))
+                .map(ModelService.Service::titles)
+                .filter(titles -> summary.title().isEmpty() || titles.containsValue(summary.title()))
+                .map(titles -> ModelTextCache.localize(titles, getLocale()))
+                .findFirst()
+                .orElse(summary.title().isEmpty() ? "–" : summary.title());
+    }
+
+    private void addRow(DataTable rows, CaseService.Summary summary, List<ModelService.Service> services) {
+        RouterLink number = new RouterLink(summary.number(), CaseView.class, summary.number());
+        number.addClassName("case-number");
+        rows.addRow(
+                number,
+                text(subject(summary, services)),
+                new CaseStatusTag(summary),
+                text(time.dateTime(summary.started(), getLocale())),
+                text(summary.promised()
+                        .map(by -> time.longDate(by, getLocale()))
+                        .orElse("–")));
+    }
+
+    private Div pager(boolean more) {
+        Div pager = Widgets.box("pager");
+        if (page > 0) {
+            pager.add(link("pager.previous", page - 1));
+        }
+        if (more) {
+            pager.add(link("pager.next", page + 1));
+        }
+        return pager;
+    }
+
+    private RouterLink link(String key, int targetPage) {
+        RouterLink link = new RouterLink(t(key), CaseListView.class);
+        link.setQueryParameters(queryParameters(query, targetPage));
+        return link;
+    }
+}

@@ -1,2 +1,0 @@
-/** Service and task forms: localised form-js with an error summary. */
-package org.chancery.console.form;
