@@ -31,6 +31,7 @@
     <module>process-models</module>
     <module>twin-console</module>
     <module>features</module>
+    <module>demo</module>
     <module>distribution</module>
     <module>perf</module>
   </modules>
@@ -317,6 +318,11 @@
         <artifactId>console-app</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>demo-office</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <!-- An independent mail server; Apache-2.0 -->

@@ -78,6 +78,24 @@
       <artifactId>attestations</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Loaded only under the demo profile. -->
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-office</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-partners</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-town</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
 
     <dependency>
       <groupId>ch.qos.logback</groupId>

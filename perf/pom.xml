@@ -82,6 +82,17 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>demo-town</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>accounts</artifactId>
       <version>${project.version}</version>
       <exclusions>

@@ -188,6 +188,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Tests sign in as the demo's personas. -->
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-office</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.chancery</groupId>
       <artifactId>registers-engine</artifactId>
       <scope>test</scope>

@@ -14,7 +14,6 @@
   <description>The digital twin of the city, its screens and its services (ADR 0048).</description>
 
   <properties>
-    <test.forks>2</test.forks>
     <osmosis.version>0.49.2</osmosis.version>
   </properties>
 
@@ -164,4 +163,20 @@
       <artifactId>greenmail</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Fixtures for the tests in demo/town. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

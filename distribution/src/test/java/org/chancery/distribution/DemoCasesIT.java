@@ -14,6 +14,8 @@ import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelService;
 import org.chancery.engine.SlaService;
+import org.chancery.features.accounts.BankScheduler;
+import org.chancery.features.accounts.SimulatedBankService;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,8 @@ class DemoCasesIT {
                     .extracting(status -> status.state().name())
                     .contains("PAUSED", "CLOSED");
             assertThat(casesOf.apply("founder")).hasSizeBetween(3, 30);
+            assertThat(application.getBean(BankScheduler.class).simulatedBank())
+                    .containsSame(engine.service(SimulatedBankService.class).bank());
         }
     }
 }

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.Application;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.Actor;
 import org.chancery.engine.DraftService;
 import org.chancery.engine.Engine;

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.chancery.cli.ChanceryCommand;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.json.JsonCodec;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestJvm;

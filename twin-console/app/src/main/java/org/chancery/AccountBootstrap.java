@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.chancery.console.account.AccountSecret;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.console.account.DemoCredentials;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.DaemonThreads;
 import org.chancery.engine.EngineException;
@@ -19,9 +19,9 @@ import org.chancery.engine.UserAccount.Invitation;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.chancery.startup.DataDirectoryMode;
+import org.chancery.startup.InitialAccountProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.security.crypto.password.PasswordEncoder;
 
 /**
  * Creates the accounts that no administrator can create: those of the demo, and the administrators whom the operator
@@ -37,15 +37,15 @@ public final class AccountBootstrap implements AutoCloseable {
     private final AccountService accounts;
     private final Path data;
     private final DataDirectoryMode mode;
-    private final PasswordEncoder encoder;
+    private final InitialAccountProvider demoAccounts;
     private final ScheduledExecutorService scheduler = DaemonThreads.scheduler("account-bootstrap");
     private final CompletableFuture<Void> firstRun = new CompletableFuture<>();
 
-    AccountBootstrap(AccountService accounts, Path data, DataDirectoryMode mode, PasswordEncoder encoder) {
+    AccountBootstrap(AccountService accounts, Path data, DataDirectoryMode mode, InitialAccountProvider demoAccounts) {
         this.accounts = accounts;
         this.data = data;
         this.mode = mode;
-        this.encoder = encoder;
+        this.demoAccounts = demoAccounts;
     }
 
     /**
@@ -103,12 +103,12 @@ public final class AccountBootstrap implements AutoCloseable {
 
     private void prepareMode() {
         List<UserAccount> managed = accounts.findManaged();
-        if (managed.stream().anyMatch(DemoAccounts::contains)) {
+        if (managed.stream().anyMatch(DemoCredentials::isDemoAccount)) {
             DataDirectoryMode.requireSame(data, DataDirectoryMode.DEMO, mode);
         } else if (managed.stream().anyMatch(account -> account.access().isPrivileged())) {
             DataDirectoryMode.requireSame(data, DataDirectoryMode.PRODUCTION, mode);
         } else if (mode == DataDirectoryMode.DEMO) {
-            accounts.provision(DemoAccounts.accounts(encoder));
+            accounts.provision(demoAccounts.createAccounts());
         }
     }
 

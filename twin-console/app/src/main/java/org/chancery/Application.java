@@ -35,8 +35,6 @@ import org.springframework.context.annotation.Import;
     OrganisationConfiguration.class,
     ProcessAdminConfiguration.class,
     DocumentConfiguration.class,
-    DemoCaseGenerator.class,
-    DemoExampleProvider.class,
     StartupReporter.class
 })
 @Push

@@ -3,8 +3,10 @@ package org.chancery;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.documents.DocumentPanelFactory;
@@ -32,11 +34,12 @@ import org.chancery.ledger.raft.keyadmin.LogKeyAdmin;
 import org.chancery.processes.StarterServiceTemplate;
 import org.chancery.startup.DataDirectory;
 import org.chancery.startup.DataDirectoryMode;
+import org.chancery.startup.InitialAccountProvider;
+import org.chancery.startup.MessageBundleName;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Beans shared by the console views. */
 @Configuration(proxyBeanMethods = false)
@@ -49,16 +52,24 @@ class ConsoleConfiguration {
 
     @Bean
     AccountBootstrap accountBootstrap(
-            Engine engine, DataDirectory directory, PasswordEncoder encoder, Environment environment) {
-        return new AccountBootstrap(engine.accounts(), directory.path(), DataDirectoryMode.of(environment), encoder)
+            Engine engine,
+            DataDirectory directory,
+            Optional<InitialAccountProvider> demoAccounts,
+            Environment environment) {
+        return new AccountBootstrap(
+                        engine.accounts(),
+                        directory.path(),
+                        DataDirectoryMode.of(environment),
+                        demoAccounts.orElse(List::of))
                 .start();
     }
 
     @Bean
-    MessageBundles messageBundles(OfficeProperties office) {
+    MessageBundles messageBundles(OfficeProperties office, List<MessageBundleName> added) {
+        List<String> bundles = new ArrayList<>(MessageBundles.installed());
+        added.forEach(name -> bundles.add(name.baseName()));
         return new MessageBundles(
-                MessageBundles.installed(),
-                Map.of(MessageBundles.CHINESE, office.nameZh(), MessageBundles.ENGLISH, office.nameEn()));
+                bundles, Map.of(MessageBundles.CHINESE, office.nameZh(), MessageBundles.ENGLISH, office.nameEn()));
     }
 
     @Bean

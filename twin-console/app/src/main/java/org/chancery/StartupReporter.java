@@ -3,10 +3,9 @@ package org.chancery;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.chancery.console.account.DemoAccounts;
 import org.chancery.engine.Engine;
 import org.chancery.startup.StartupLink;
+import org.chancery.startup.StartupNotice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -15,7 +14,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.Profiles;
 
 /** Prints a summary when the node is ready and when it stops. With structured logging, logs a line instead. */
 public class StartupReporter {
@@ -67,14 +65,10 @@ public class StartupReporter {
         if (engine.get().ledger().status().singleMachine()) {
             out.println("  Quorum       one machine: survives a crash of the process, not the loss of the disk");
         }
-        if (environment.acceptsProfiles(Profiles.of("demo"))) {
-            String names = DemoAccounts.ALL.stream()
-                    .map(DemoAccounts.DemoUser::username)
-                    .collect(Collectors.joining(", "));
-            out.printf(
-                    "%n  Demo accounts, all with the password %s:%n  %s%n",
-                    DemoAccounts.PASSWORD, names + ", " + DemoAccounts.WORKER);
-        }
+        event.getApplicationContext().getBeanProvider(StartupNotice.class).forEach(notice -> {
+            out.println();
+            notice.lines().forEach(line -> out.println("  " + line));
+        });
         out.printf("%nStop with Ctrl-C. To resume, start again with the same data directory.%n");
         out.flush();
     }

@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.AccountService;
 import org.chancery.engine.Actor;
 import org.chancery.engine.UserAccount;
 import org.chancery.startup.DataDirectoryMode;
+import org.chancery.startup.InitialAccountProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,15 +65,15 @@ class DataDirectoryModeTest {
         PasswordEncoder encoder = new Argon2PasswordEncoder(16, 32, 1, 1024, 1);
         UserAccount real = UserAccount.of(
                 new Actor("p-liu", "office", Set.of(Actor.Role.ADMINISTRATOR), Set.of()), "admin", Map.of(), "hash");
-        assertThatThrownBy(
-                        new AccountBootstrap(serviceWith(List.of(real)), data, DataDirectoryMode.DEMO, encoder)::start)
+        InitialAccountProvider demo = () -> DemoAccounts.accounts(encoder);
+        assertThatThrownBy(new AccountBootstrap(serviceWith(List.of(real)), data, DataDirectoryMode.DEMO, demo)::start)
                 .hasMessageContaining("created without the demo profile");
         assertThatThrownBy(
                         new AccountBootstrap(
-                                serviceWith(DemoAccounts.accounts(encoder)),
+                                serviceWith(demo.createAccounts()),
                                 data,
                                 DataDirectoryMode.PRODUCTION,
-                                encoder)::start)
+                                demo)::start)
                 .hasMessageContaining("created in demo mode");
     }
 

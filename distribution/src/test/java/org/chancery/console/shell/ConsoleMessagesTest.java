@@ -49,10 +49,12 @@ class ConsoleMessagesTest {
 
     @Test
     void everyKeyThatTheCodeNamesExists() throws IOException {
-        MessageBundles texts = new MessageBundles(MessageBundles.installed());
+        MessageBundles texts = new MessageBundles(
+                Stream.concat(MessageBundles.installed().stream(), Stream.of("org.chancery.demo.office.messages"))
+                        .toList());
         Set<String> keys = new TreeSet<>();
         for (Path file : MainSources.files("java", ".java")) {
-            if (MainSources.relativePath(file).matches("(twin-console|features)/.*")) {
+            if (MainSources.relativePath(file).matches("(twin-console|features|demo)/.*")) {
                 String source = expandTableKeys(Files.readString(file));
                 KEY.matcher(source).results().forEach(key -> keys.add(key.group(1)));
                 String prefix = MainSources.relativePath(file).contains("/console/api/") ? "api." : "";
@@ -146,7 +148,7 @@ class ConsoleMessagesTest {
     private static Properties bundle(String language) throws IOException {
         Properties texts = new Properties();
         for (Path file : MainSources.files("resources", "messages_" + language + ".properties")) {
-            if (MainSources.relativePath(file).matches("(features|twin-console/twin)/.*|.*/console/.*")) {
+            if (MainSources.relativePath(file).matches("(features|demo|twin-console/twin)/.*|.*/console/.*")) {
                 texts.load(new StringReader(Files.readString(file)));
             }
         }

@@ -11,13 +11,13 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.chancery.demo.town.SyntheticCity;
 import org.chancery.engine.DecisionResult;
 import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
 import org.chancery.engine.expression.DmnModel;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.alerting.AlertDryRun;
-import org.chancery.features.city.twin.simulation.SyntheticCity;
 import org.chancery.ledger.Sha256;
 import org.chancery.processes.ShippedPacks;
 

@@ -15,6 +15,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.demo.town.SimulatedCity;
+import org.chancery.demo.town.SimulationSetup;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
@@ -24,11 +26,9 @@ import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.twin.NgsiService;
-import org.chancery.features.city.twin.SimulationSetup;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.TwinReadModel;
 import org.chancery.features.city.twin.node.TwinNode;
-import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.processes.ShippedPacks;
@@ -78,7 +78,7 @@ final class ClosedLoopRun implements AutoCloseable {
     }
 
     SimulatedCity city() {
-        return twin.simulatedCity().orElseThrow();
+        return (SimulatedCity) twin.simulator().orElseThrow();
     }
 
     /** Runs until this much simulated time has passed since the start, or until {@code done}. */

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
-import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
+import org.chancery.demo.town.SimulatedCity.Trip;
+import org.chancery.demo.town.SimulatedCity.TripType;
 
 /** An SVG chart of trip time by departure time, with lines for each seed with and without intervention. */
 final class TripTimeChart {

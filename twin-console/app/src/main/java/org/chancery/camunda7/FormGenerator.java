@@ -34,7 +34,7 @@ final class FormGenerator {
     private final Set<String> inferredForms = new HashSet<>();
     private final Set<String> uploads = new HashSet<>();
 
-    FormGenerator(SourceProject project, Set<String> publicFields, List<ConversionNote> notes) {
+    FormGenerator(SourceProject project, Set<String> publicFields, List<ConversionReportLine> notes) {
         this.project = project;
         this.publicFields = publicFields;
         for (String path : project.paths(".form").reversed()) {
@@ -43,14 +43,14 @@ final class FormGenerator {
                 JSON.readerForUpdating(form).readValue(project.content(path));
                 String id = form.path("id").asString(ProcessConverter.toCode(path));
                 if (forms.containsKey(id)) { // a form key names the file, so both forms may be in use
-                    notes.add(new ConversionNote(
+                    notes.add(new ConversionReportLine(
                             path, "", "changed.replaced", List.of(id, ProcessConverter.toCode(path))));
                     id = ProcessConverter.toCode(path);
                 }
                 forms.put(id, form.put("id", id));
                 idByPath.put(path, id);
             } catch (JacksonException e) {
-                notes.add(new ConversionNote(path, "", "manual.unreadable", List.of()));
+                notes.add(new ConversionReportLine(path, "", "manual.unreadable", List.of()));
             }
         }
     }

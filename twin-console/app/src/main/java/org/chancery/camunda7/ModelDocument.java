@@ -16,7 +16,7 @@ import org.w3c.dom.ls.DOMImplementationLS;
 import org.w3c.dom.ls.LSSerializer;
 
 /** A BPMN or DMN file that is being converted. */
-record ModelDocument(String name, Element root, List<ConversionNote> notes) {
+record ModelDocument(String name, Element root, List<ConversionReportLine> notes) {
 
     private static final Map<String, String> NAMESPACES = Map.of(
             "http://operaton.org/schema/1.0/bpmn", BpmnDom.EXTENSIONS,
@@ -28,7 +28,7 @@ record ModelDocument(String name, Element root, List<ConversionNote> notes) {
     }
 
     void note(Element element, String code, String... arguments) {
-        notes.add(new ConversionNote(name, BpmnDom.idOf(element), code, List.of(arguments)));
+        notes.add(new ConversionReportLine(name, BpmnDom.idOf(element), code, List.of(arguments)));
     }
 
     void mapNamespaces() {

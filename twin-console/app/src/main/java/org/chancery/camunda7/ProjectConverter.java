@@ -25,9 +25,9 @@ import org.xml.sax.SAXException;
 public final class ProjectConverter {
 
     /** @param check the model check's findings for the converted files */
-    public record Conversion(ModelFiles files, List<ConversionNote> notes, ModelCheckService.Result check) {}
+    public record Conversion(ModelFiles files, List<ConversionReportLine> notes, ModelCheckService.Result check) {}
 
-    private final List<ConversionNote> notes = new ArrayList<>();
+    private final List<ConversionReportLine> notes = new ArrayList<>();
     private final Map<String, ModelDocument> models = new TreeMap<>();
     private final SourceProject project;
     private final FormGenerator forms;
@@ -55,14 +55,14 @@ public final class ProjectConverter {
                     .filter(other -> keys(other).containsAll(keys(model)))
                     .findFirst();
             if (newer.isPresent() && !keys(model).isEmpty()) {
-                notes.add(new ConversionNote(
+                notes.add(new ConversionReportLine(
                         path, "", "dropped.version", List.of(newer.get().name())));
             } else {
                 model.mapNamespaces();
                 models.put(model.name(), model);
             }
         } catch (SAXException | IOException e) {
-            notes.add(new ConversionNote(path, "", "manual.unreadable", List.of()));
+            notes.add(new ConversionReportLine(path, "", "manual.unreadable", List.of()));
         }
     }
 

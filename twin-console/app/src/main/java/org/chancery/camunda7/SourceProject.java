@@ -24,11 +24,11 @@ final class SourceProject {
     private final Map<String, byte[]> files = new TreeMap<>();
     private long totalBytes;
 
-    SourceProject(Path root, List<ConversionNote> notes) throws IOException {
+    SourceProject(Path root, List<ConversionReportLine> notes) throws IOException {
         read(root, "", notes);
     }
 
-    private void read(Path directory, String prefix, List<ConversionNote> notes) throws IOException {
+    private void read(Path directory, String prefix, List<ConversionReportLine> notes) throws IOException {
         try (var entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();
@@ -40,7 +40,7 @@ final class SourceProject {
                 } else if (Files.isRegularFile(entry)
                         && (CODE.matcher(name).matches() || MODEL.matcher(name).matches())) {
                     if (Files.size(entry) > MAX_FILE_BYTES || totalBytes > MAX_TOTAL_BYTES) {
-                        notes.add(new ConversionNote(prefix + name, "", "manual.unreadable", List.of()));
+                        notes.add(new ConversionReportLine(prefix + name, "", "manual.unreadable", List.of()));
                     } else {
                         totalBytes += Files.size(entry);
                         files.put(prefix + name, Files.readAllBytes(entry));

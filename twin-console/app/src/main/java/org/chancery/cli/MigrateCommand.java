@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.camunda7.ConversionNote;
+import org.chancery.camunda7.ConversionReportLine;
 import org.chancery.camunda7.ProjectConverter;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.workbench.OfflineWorkbench;
@@ -109,7 +109,7 @@ final class MigrateCommand implements Callable<Integer> {
         return body.isEmpty() ? "" : "\n## " + terminal.message("migrate." + name) + "\n\n" + body;
     }
 
-    private String describe(ConversionNote note) {
+    private String describe(ConversionReportLine note) {
         Object[] arguments = note.arguments().stream().map(String::strip).toArray();
         return line(note.file(), note.element(), terminal.message("migrate." + note.code(), arguments));
     }

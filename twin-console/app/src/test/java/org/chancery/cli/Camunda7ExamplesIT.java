@@ -16,7 +16,7 @@ import org.camunda.bpm.client.ExternalTaskClient;
 import org.camunda.bpm.client.interceptor.auth.BasicAuthProvider;
 import org.chancery.Application;
 import org.chancery.console.ConsoleFixture;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.Actor;
 import org.chancery.engine.CaseCertificationService;
 import org.chancery.engine.Engine;

@@ -21,7 +21,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.chancery.cli.CommandRun;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;

@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.Application;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.fixtures.RetryingClient;

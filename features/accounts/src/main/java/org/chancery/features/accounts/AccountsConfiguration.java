@@ -1,20 +1,13 @@
 package org.chancery.features.accounts;
 
-import java.time.Clock;
 import java.util.Optional;
-import org.chancery.audit.FinalityProver;
 import org.chancery.engine.Engine;
 import org.chancery.features.accounts.bank.Bank;
 import org.chancery.features.accounts.bank.DirectoryBank;
-import org.chancery.features.accounts.bank.OrderVerifier;
-import org.chancery.features.accounts.bank.SimulatedBank;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.startup.DataDirectory;
-import org.chancery.startup.DataDirectoryMode;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 
 /** Deploys the shipped services that keep books, and connects the node to its bank. */
 @Configuration(proxyBeanMethods = false)
@@ -26,22 +19,10 @@ class AccountsConfiguration {
     }
 
     @Bean
-    BankScheduler bankScheduler(
-            Engine engine, BankProperties settings, DataDirectory data, Environment environment, Clock clock) {
-        Optional<Bank> bank = Optional.empty();
-        if (!settings.directory().toString().isEmpty()) {
-            bank = Optional.of(new DirectoryBank(settings.directory()));
-        } else if (DataDirectoryMode.of(environment) == DataDirectoryMode.DEMO
-                && engine.ledger().messaging().isEmpty()) {
-            SimulatedBank simulated = new SimulatedBank(
-                    clock,
-                    order -> FinalityProver.findPolicy(engine.ledger())
-                            .filter(policy -> new OrderVerifier(policy).test(order))
-                            .isPresent(),
-                    Optional.of(data.path().resolve("simulated-bank.json")));
-            engine.register(SimulatedBankService.class, shard -> () -> simulated);
-            bank = Optional.of(simulated);
-        }
+    BankScheduler bankScheduler(Engine engine, BankProperties settings, Optional<FallbackBankProvider> fallback) {
+        Optional<Bank> bank = settings.directory().toString().isEmpty()
+                ? fallback.flatMap(FallbackBankProvider::connect)
+                : Optional.of(new DirectoryBank(settings.directory()));
         return new BankScheduler(bank, settings.interval(), engine.service(PaymentService.class)::exchange);
     }
 }

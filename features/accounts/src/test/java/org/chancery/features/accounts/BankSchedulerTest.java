@@ -10,13 +10,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.chancery.ChanceryProperties;
 import org.chancery.engine.Engine;
 import org.chancery.features.accounts.bank.DirectoryBank;
+import org.chancery.features.accounts.bank.SimulatedBank;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.mock.env.MockEnvironment;
 
 class BankSchedulerTest {
 
@@ -38,34 +36,25 @@ class BankSchedulerTest {
     }
 
     @Test
-    void onlyADemoWithoutADirectoryHasTheSimulatedBank() throws Exception {
-        try (BookFixture node = new BookFixture(directory)) {
-            try (BankScheduler production = start(node.engine, "prod", Path.of(""));
-                    BankScheduler connected = start(node.engine, "demo", directory)) {
-                assertThat(production.hasBank()).isFalse();
-                assertThat(connected.simulatedBank()).isEmpty();
-                assertThatThrownBy(() ->
-                                node.engine.service(SimulatedBankService.class).bank())
-                        .isInstanceOf(RuntimeException.class);
-                await().until(() -> Files.isDirectory(directory.resolve("statements")));
-            }
-            try (BankScheduler demo = start(node.engine, "demo", Path.of(""))) {
-                assertThat(demo.simulatedBank())
-                        .containsSame(
-                                node.engine.service(SimulatedBankService.class).bank());
-            }
+    void onlyANodeWithoutADirectoryUsesTheFallbackBank() throws Exception {
+        SimulatedBank simulated = new SimulatedBank(Clock.systemUTC(), order -> true, Optional.empty());
+        Optional<FallbackBankProvider> fallback = Optional.of(() -> Optional.of(simulated));
+        try (BookFixture node = new BookFixture(directory);
+                BankScheduler production = start(node.engine, Path.of(""), Optional.empty());
+                BankScheduler connected = start(node.engine, directory, fallback);
+                BankScheduler demo = start(node.engine, Path.of(""), fallback)) {
+            assertThat(production.hasBank()).isFalse();
+            assertThat(connected.simulatedBank()).isEmpty();
+            assertThat(demo.simulatedBank()).containsSame(simulated);
+            assertThatThrownBy(() ->
+                            node.engine.service(SimulatedBankService.class).bank())
+                    .isInstanceOf(RuntimeException.class);
+            await().until(() -> Files.isDirectory(directory.resolve("statements")));
         }
     }
 
-    private BankScheduler start(Engine engine, String profile, Path bank) {
-        MockEnvironment environment = new MockEnvironment().withProperty("chancery.data", directory.toString());
-        environment.setActiveProfiles(profile);
+    private static BankScheduler start(Engine engine, Path bank, Optional<FallbackBankProvider> fallback) {
         return new AccountsConfiguration()
-                .bankScheduler(
-                        engine,
-                        new BankProperties(bank, Duration.ofMillis(100)),
-                        Binder.get(environment).bindOrCreate("chancery", ChanceryProperties.class),
-                        environment,
-                        Clock.systemUTC());
+                .bankScheduler(engine, new BankProperties(bank, Duration.ofMillis(100)), fallback);
     }
 }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidParameterException;
 import java.security.ProviderException;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.Engine;
@@ -15,10 +14,8 @@ import org.chancery.engine.StartupException;
 import org.chancery.features.attestations.pki.KeyStoreSeals;
 import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.pki.TimeStampAuthority;
-import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.startup.DataDirectoryMode;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -43,14 +40,6 @@ class AttestationConfiguration {
                         .map(TimeStampAuthority::at));
         engine.service(OfficeService.class).configure(settings);
         return settings;
-    }
-
-    @Bean
-    DemoIssuerRegistrar demoIssuerRegistrar(Engine engine, Environment environment) {
-        String peers = DataDirectoryMode.of(environment) == DataDirectoryMode.DEMO
-                ? environment.getProperty("chancery.exchange.demo-peers", "")
-                : "";
-        return new DemoIssuerRegistrar(engine, List.copyOf(TrustedIssuer.split(peers)));
     }
 
     /** The port is known only once the server listens. */

@@ -1,8 +1,6 @@
 package org.chancery.features.exchange;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.chancery.engine.Engine;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
@@ -23,26 +21,12 @@ class ExchangeConfiguration {
 
     @Bean
     HttpTransport httpTransport(ExchangeProperties settings, DataDirectory data, Environment environment) {
-        return new HttpTransport(secrets(settings, data), isDemo(environment), Duration.ofSeconds(1));
+        boolean demo = DataDirectoryMode.of(environment) == DataDirectoryMode.DEMO;
+        return new HttpTransport(settings.secretsIn(data.path()), demo, Duration.ofSeconds(1));
     }
 
     @Bean
     CallScheduler callScheduler(Engine engine, HttpTransport transport) {
         return new CallScheduler(engine.service(ConnectorService.class), transport);
-    }
-
-    @Bean
-    DemoPeerRegistrar demoPeerRegistrar(
-            Engine engine, ExchangeProperties settings, DataDirectory data, Environment environment) {
-        return new DemoPeerRegistrar(
-                engine, secrets(settings, data), isDemo(environment) ? settings.demoPeers() : List.of());
-    }
-
-    private static boolean isDemo(Environment environment) {
-        return DataDirectoryMode.of(environment) == DataDirectoryMode.DEMO;
-    }
-
-    private static Path secrets(ExchangeProperties settings, DataDirectory data) {
-        return settings.secrets().isEmpty() ? data.path().resolve("endpoints") : Path.of(settings.secrets());
     }
 }

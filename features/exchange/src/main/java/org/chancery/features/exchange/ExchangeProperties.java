@@ -1,5 +1,6 @@
 package org.chancery.features.exchange;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -12,4 +13,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("chancery.exchange")
 public record ExchangeProperties(
-        @DefaultValue("") String secrets, @DefaultValue List<String> demoPeers) {}
+        @DefaultValue("") String secrets, @DefaultValue List<String> demoPeers) {
+
+    /** Returns the directory of the endpoints' secrets on a node with this data directory. */
+    public Path secretsIn(Path data) {
+        return secrets.isEmpty() ? data.resolve("endpoints") : Path.of(secrets);
+    }
+}

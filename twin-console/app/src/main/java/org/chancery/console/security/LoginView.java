@@ -3,12 +3,9 @@ package org.chancery.console.security;
 import com.vaadin.flow.component.AttachEvent;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Anchor;
-import com.vaadin.flow.component.html.Code;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
-import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.NativeButton;
-import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.login.LoginForm;
 import com.vaadin.flow.component.login.LoginI18n;
@@ -22,28 +19,21 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.console.account.DemoAccounts;
 import org.chancery.console.account.PasskeySigner;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.UnsentInputStorage;
 import org.chancery.console.shell.Widgets;
-import org.springframework.core.env.Environment;
-import org.springframework.core.env.Profiles;
 
-/** The login page. Under the demo profile it also lists the demo users. */
+/** The login page. */
 @Route(value = "login", layout = PublicLayout.class)
 @AnonymousAllowed
 public class LoginView extends AbstractConsoleView implements BeforeEnterObserver {
-
-    private static final Set<String> MAIN_PERSONAS =
-            Set.of("founder", "registrar", "supervisor", "analyst", "auditor", "admin");
 
     private final LoginForm form = new LoginForm();
     private final Div errorArea = new Div();
@@ -69,7 +59,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         ACCOUNT_CLOSED
     }
 
-    public LoginView(Environment environment, LoginProperties settings, PasskeyService passkeys) {
+    public LoginView(LoginProperties settings, PasskeyService passkeys, List<ConsoleModule> modules) {
         super("login.title");
         this.passkeys = passkeys;
         addClassName("login");
@@ -78,9 +68,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         form.setI18n(i18n("login.wrong.title", t("login.wrong.text")));
         add(new H1(t("login.title")), errorArea, form, accountLinks(settings), alternativeMethods(settings.provider()));
         add(new Paragraph(PortalPaths.link(PortalPaths.HOME, t("login.portal"))));
-        if (environment.acceptsProfiles(Profiles.of("demo"))) {
-            addComponentAtIndex(2, demoSection());
-        }
+        modules.forEach(module -> module.loginPanels().forEach(panel -> addComponentAtIndex(2, panel)));
     }
 
     /** Redirects the browser to the login page with an error. */
@@ -188,24 +176,5 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         message.setPassword(t("login.password.missing"));
         texts.setErrorMessage(message);
         return texts;
-    }
-
-    private com.vaadin.flow.component.html.Section demoSection() {
-        var section = new com.vaadin.flow.component.html.Section();
-        section.addClassName("demo");
-        Paragraph instructions = new Paragraph(t("login.demo.text") + " ");
-        instructions.add(new Code(DemoAccounts.PASSWORD));
-        DemoPersonaForm tour = DemoPersonaForm.single("founder", t("tour.start"));
-        tour.setId("start-tour");
-        tour.getElement()
-                .executeJs(
-                        "this.onsubmit = () => { document.cookie = $0 + '=new; path=/; samesite=lax'; }",
-                        DemoAccounts.TOUR_COOKIE);
-        Map<Boolean, List<DemoAccounts.DemoUser>> main = DemoAccounts.ALL.stream()
-                .collect(Collectors.partitioningBy(user -> MAIN_PERSONAS.contains(user.username())));
-        NativeDetails others = new NativeDetails(t("demo.more"), DemoPersonaForm.list(this, main.get(false)));
-        section.add(
-                new H2(t("login.demo.title")), tour, DemoPersonaForm.list(this, main.get(true)), others, instructions);
-        return section;
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.console.account.DemoCredentials;
 import org.chancery.engine.AesGcm;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.UserAccount;
@@ -144,7 +144,7 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
             throwIfBlocked(throttle.registerAttempt(username, network));
             boolean correct = encoder.matches(
                     password, account.map(UserAccount::passwordHash).orElse(dummyHash));
-            if (!correct || account.isEmpty() || !demo && password.equals(DemoAccounts.PASSWORD)) {
+            if (!correct || account.isEmpty() || !demo && password.equals(DemoCredentials.PASSWORD)) {
                 throw new BadCredentialsException("wrong name or password");
             }
         } finally {

@@ -3,7 +3,7 @@ package org.chancery.console.security;
 import com.nulabinc.zxcvbn.Zxcvbn;
 import java.util.List;
 import java.util.Map;
-import org.chancery.console.account.DemoAccounts;
+import org.chancery.console.account.DemoCredentials;
 import org.chancery.engine.EngineException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.util.function.SingletonSupplier;
@@ -37,7 +37,7 @@ public final class PasswordPolicy {
             throw new EngineException.InvalidInput(
                     "password", "password.length", Map.of("min", MIN_LENGTH, "max", MAX_LENGTH));
         }
-        List<String> context = List.of(username, username.replaceAll("@.*", ""), "chancery", DemoAccounts.PASSWORD);
+        List<String> context = List.of(username, username.replaceAll("@.*", ""), "chancery", DemoCredentials.PASSWORD);
         String start = password.substring(0, Math.min(password.length(), ESTIMATED_LENGTH));
         if (estimator.obtain().measure(start, context).getScore() < MIN_SCORE) {
             throw new EngineException.InvalidInput("password", "password.guessable", Map.of());

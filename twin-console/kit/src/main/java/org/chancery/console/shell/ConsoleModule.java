@@ -40,6 +40,11 @@ public interface ConsoleModule {
         return List.of();
     }
 
+    /** Creates the panels that a visitor sees above the login form. */
+    default List<Component> loginPanels() {
+        return List.of();
+    }
+
     /** Returns the names of files in {@code META-INF/resources/console}, which load after the console's own. */
     default List<String> stylesheets() {
         return List.of();

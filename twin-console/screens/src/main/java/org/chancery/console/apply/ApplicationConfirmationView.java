@@ -69,7 +69,7 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
         panel.getElement().setAttribute("role", "status");
         add(panel);
         if (atCounter) {
-            CounterFilingNote names = new CounterFilingNote(engine.cases(), people);
+            CounterFilingPanel names = new CounterFilingPanel(engine.cases(), people);
             names.show(summary, true);
             add(names, new Paragraph(t("counter.hand-over")));
         }

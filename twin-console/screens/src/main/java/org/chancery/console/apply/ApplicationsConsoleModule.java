@@ -35,7 +35,7 @@ record ApplicationsConsoleModule(Engine engine, DisplayNameResolver people, Erro
 
     @Override
     public List<ConsoleModule.CasePanel> casePanels() {
-        return List.of(new CounterFilingNote(engine.cases(), people), new WithdrawalPanel(engine.cases(), errors));
+        return List.of(new CounterFilingPanel(engine.cases(), people), new WithdrawalPanel(engine.cases(), errors));
     }
 
     private static Optional<Actor> counterClerk() {

@@ -1,6 +1,5 @@
 package org.chancery.features.city;
 
-import java.nio.file.Path;
 import java.time.Clock;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.privacy.ErasureFormatter;
@@ -10,15 +9,16 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.UserAccount;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.console.households.HouseholdErasureSource;
+import org.chancery.features.city.twin.CitySimulator;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.NgsiService;
-import org.chancery.features.city.twin.SimulationSetup;
 import org.chancery.features.city.twin.TwinConfig;
 import org.chancery.features.city.twin.node.TwinNode;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.startup.DataDirectory;
 import org.chancery.startup.StartupLink;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -36,6 +36,7 @@ class CityConfiguration {
             DataDirectory dataDirectory,
             Engine engine,
             AccountStore accounts,
+            ObjectProvider<CitySimulator.Factory> simulator,
             Clock clock) {
         CitySettingsStore.save(dataDirectory.path(), city);
         TwinConfig config = new TwinConfig(dataDirectory.path().resolve("twin"), clock)
@@ -46,12 +47,7 @@ class CityConfiguration {
                 .withRetention(city.retention())
                 .withZone(time.zone());
         if (city.simulated()) {
-            config = config.withSimulation(new SimulationSetup(
-                    city.seed(),
-                    city.sensors(),
-                    true,
-                    true,
-                    city.scenario().stream().map(Path::of).toList()));
+            config = config.withSimulation(simulator.getObject());
         }
         return TwinNode.start(config, engine);
     }

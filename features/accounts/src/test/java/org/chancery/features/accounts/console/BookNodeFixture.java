@@ -4,26 +4,30 @@ import static org.awaitility.Awaitility.await;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.chancery.audit.FinalityProver;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.PackManifest;
+import org.chancery.features.accounts.BankScheduler;
 import org.chancery.features.accounts.BookService;
 import org.chancery.features.accounts.BookService.Posting;
 import org.chancery.features.accounts.CashPack;
+import org.chancery.features.accounts.FallbackBankProvider;
 import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.PaymentService.Mismatch;
 import org.chancery.features.accounts.PaymentService.Payment;
-import org.chancery.features.accounts.SimulatedBankService;
 import org.chancery.features.accounts.bank.BankParty;
+import org.chancery.features.accounts.bank.OrderVerifier;
 import org.chancery.features.accounts.bank.SimulatedBank;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
@@ -64,6 +68,18 @@ final class BookNodeFixture implements AutoCloseable {
             files.computeIfPresent(PackManifest.FILE, (name, manifest) -> manifest.replace("\"monitors\", ", ""));
             return clock -> List.of(ShippedPacks.bundle(ModelFiles.of(files), clock));
         }
+
+        /** Like a demo's bank, it pays only orders that the witnesses have signed. */
+        @Bean
+        FallbackBankProvider verifyingBank(Engine engine, Clock clock) {
+            SimulatedBank bank = new SimulatedBank(
+                    clock,
+                    order -> FinalityProver.findPolicy(engine.ledger())
+                            .filter(policy -> new OrderVerifier(policy).test(order))
+                            .isPresent(),
+                    Optional.empty());
+            return () -> Optional.of(bank);
+        }
     }
 
     final ConsoleFixture console;
@@ -95,7 +111,7 @@ final class BookNodeFixture implements AutoCloseable {
     }
 
     SimulatedBank bank() {
-        return engine.service(SimulatedBankService.class).bank();
+        return console.bean(BankScheduler.class).simulatedBank().orElseThrow();
     }
 
     /** Starts a case of the founder that waits for this amount, and refunds it after a task of the finance department. */

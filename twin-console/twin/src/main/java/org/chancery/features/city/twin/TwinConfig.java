@@ -21,7 +21,7 @@ public record TwinConfig(
         Clock clock,
         IngestConfig ingest,
         ZoneId zone,
-        Optional<SimulationSetup> simulation,
+        Optional<CitySimulator.Factory> simulation,
         NgsiService.NotificationPolicy notificationPolicy,
         Duration retention) {
 
@@ -44,8 +44,8 @@ public record TwinConfig(
         return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy, retention);
     }
 
-    public TwinConfig withSimulation(SimulationSetup setup) {
-        return new TwinConfig(directory, clock, ingest, zone, Optional.of(setup), notificationPolicy, retention);
+    public TwinConfig withSimulation(CitySimulator.Factory factory) {
+        return new TwinConfig(directory, clock, ingest, zone, Optional.of(factory), notificationPolicy, retention);
     }
 
     public TwinConfig withNotificationPolicy(NgsiService.NotificationPolicy policy) {

@@ -12,6 +12,7 @@ import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.twin.AlertEvidence;
 import org.chancery.features.city.twin.CaseArtifact;
 import org.chancery.features.city.twin.CityEntity;
+import org.chancery.features.city.twin.CitySimulator;
 import org.chancery.features.city.twin.DigitalTwin;
 import org.chancery.features.city.twin.HttpIngestService;
 import org.chancery.features.city.twin.IngestConfig;
@@ -29,7 +30,6 @@ import org.chancery.features.city.twin.ngsi.NgsiContextBroker;
 import org.chancery.features.city.twin.projection.TwinJournalReplica;
 import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
 import org.chancery.features.city.twin.register.RegisterImporter;
-import org.chancery.features.city.twin.simulation.SimulatedCity;
 import org.chancery.features.city.twin.workers.CaseArtifactResolver;
 import org.chancery.features.city.twin.workers.CityJobHandlers;
 import org.chancery.features.city.twin.workers.TwinJobHandler;
@@ -48,7 +48,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     private final TwinJournalReplica replica;
     private final JenaKnowledgeGraph graph;
     private final IngestPipeline ingest;
-    private final Optional<SimulatedCity> simulatedCity;
+    private final Optional<CitySimulator> simulator;
     private final AlertRuleEngine ruleEngine;
     private final NgsiService ngsi;
     private final HttpIngestService httpIngest;
@@ -82,7 +82,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
                     unfiltered));
             ingest = register(startIngest(config, services, replica));
             httpIngest = forwardToLeader(engine, ingest.httpEndpoint());
-            simulatedCity = startSimulation(config);
+            simulator = startSimulation(config);
             ruleEngine = register(new AlertRuleEngine(config, engine, replica, unfiltered, graph));
             register(new TwinJobWorker(engine, replica, createHandlers(config, services)));
             ngsi = register(new NgsiContextBroker(
@@ -124,9 +124,9 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
         return GatewayMapping.validate(entity).map(List::of).orElseGet(() -> graph.validate(entity));
     }
 
-    private Optional<SimulatedCity> startSimulation(TwinConfig config) {
+    private Optional<CitySimulator> startSimulation(TwinConfig config) {
         return config.simulation()
-                .map(setup -> register(SimulatedCity.start(setup, config, replica, replica.readModel(), ingest)));
+                .map(factory -> register(factory.start(config, replica, replica.readModel(), ingest)));
     }
 
     private List<TwinJobHandler> createHandlers(TwinConfig config, CityServices services) {
@@ -138,7 +138,7 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     }
 
     private TrafficForecastService forecasts() {
-        return simulatedCity.map(TrafficForecastService.class::cast).orElse(TrafficForecastService.WITHOUT_MODEL);
+        return simulator.map(TrafficForecastService.class::cast).orElse(TrafficForecastService.WITHOUT_MODEL);
     }
 
     public TwinJournal journal() {
@@ -146,8 +146,8 @@ public final class TwinNode implements DigitalTwin, AutoCloseable {
     }
 
     /** Returns the simulation, or empty for a real city. */
-    public Optional<SimulatedCity> simulatedCity() {
-        return simulatedCity;
+    public Optional<CitySimulator> simulator() {
+        return simulator;
     }
 
     public IngestService ingest() {

@@ -1,0 +1,129 @@
+package org.chancery.demo.office;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import org.chancery.console.account.DemoCredentials;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.UserAccount;
+import org.springframework.security.crypto.password.PasswordEncoder;
+
+/** The demo users: one founder, a clerk in each department, and the supervisory roles. */
+public final class DemoAccounts {
+
+    public static final String PASSWORD = DemoCredentials.PASSWORD;
+
+    /** The external task worker, for topics that start with {@code it-}. */
+    public static final String WORKER = "worker";
+
+    /** The cookie of a user who takes the guided tour. It holds the number of the tour's case, or {@code new}. */
+    static final String TOUR_COOKIE = "chancery-tour";
+
+    /** A demo user, as listed on the login page and in the start-up output. */
+    public record DemoUser(String username, String zh, String en, String organisation, Role role, Set<String> groups) {
+
+        public Actor actor() {
+            Set<Role> roles = EnumSet.of(role);
+            if (ROLES_IMPLYING_CLERK.contains(role)) {
+                roles.add(Role.CLERK);
+            }
+            if (STAFF_WHO_APPLY.contains(username)) {
+                roles.add(Role.APPLICANT);
+            }
+            return new Actor(DemoCredentials.personId(username), organisation, roles, groups);
+        }
+    }
+
+    public static final List<DemoUser> ALL = List.of(
+            new DemoUser("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
+            clerk("registrar", "王敏", "Wang Min", "amr"),
+            clerk("registrar2", "李明", "Li Ming", "amr"),
+            new DemoUser("supervisor", "张华", "Zhang Hua", "amr", Role.SUPERVISOR, Set.of("amr")),
+            clerk("seal", "赵强", "Zhao Qiang", "seal"),
+            clerk("tax", "刘洋", "Liu Yang", "tax"),
+            clerk("social", "孙丽", "Sun Li", "hrss"),
+            clerk("medical", "周杰", "Zhou Jie", "nhsa"),
+            clerk("fund", "吴霞", "Wu Xia", "hpf"),
+            clerk("bank", "郑涛", "Zheng Tao", "bank"),
+            new DemoUser("counter", "丁悦", "Ding Yue", "office", Role.CLERK, Set.of("office-counter")),
+            new DemoUser("hotline", "许诺", "Xu Nuo", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
+            new DemoUser("hotline2", "韩雪", "Han Xue", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
+            new DemoUser("analyst", "林青", "Lin Qing", "office", Role.ANALYST, Set.of()),
+            new DemoUser("analyst2", "方圆", "Fang Yuan", "office", Role.ANALYST, Set.of()),
+            new DemoUser("trainee", "陆遥", "Lu Yao", "office", Role.ANALYST, Set.of()),
+            clerk("trainer", "师文", "Shi Wen", "training"),
+            new DemoUser("operator", "马骏", "Ma Jun", "office", Role.PROCESS_OPERATOR, Set.of()),
+            new DemoUser("city", "宋岩", "Song Yan", "city", Role.CITY_OPERATOR, Set.of("city")),
+            new DemoUser("city2", "叶澜", "Ye Lan", "city", Role.CITY_OPERATOR, Set.of("city")),
+            clerk("environment", "曹清", "Cao Qing", "ecology"),
+            clerk("inspector", "邓峰", "Deng Feng", "facilities"),
+            clerk("land", "杨帆", "Yang Fan", "land"),
+            clerk("land2", "朱琳", "Zhu Lin", "land"),
+            clerk("archivist", "秦川", "Qin Chuan", "archive"),
+            clerk("judge", "包正", "Bao Zheng", "court"),
+            new DemoUser("policy", "冯洁", "Feng Jie", "policy", Role.CLERK, Set.of("policy", "policy-secrecy")),
+            new DemoUser("policy2", "蒋毅", "Jiang Yi", "policy", Role.CLERK, Set.of("policy-legal", "policy-head")),
+            clerk("finance", "钱程", "Qian Cheng", "fin"),
+            clerk("finance2", "金玉", "Jin Yu", "fin"),
+            clerk("industry", "石磊", "Shi Lei", "industry"),
+            clerk("expert", "顾明", "Gu Ming", "expert"),
+            clerk("expert2", "苏瑾", "Su Jin", "expert"),
+            clerk("regulator", "严正", "Yan Zheng", "regulator"),
+            clerk("regulator2", "纪宁", "Ji Ning", "regulator"),
+            clerk("trading", "贾公", "Jia Gong", "trading"),
+            clerk("audit", "白洁", "Bai Jie", "audit"),
+            new DemoUser("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),
+            clerk("doctor", "林清", "Lin Qing", "hospital"),
+            clerk("data", "舒畅", "Shu Chang", "data"),
+            clerk("data2", "安然", "An Ran", "data"),
+            clerk("civil", "温婉", "Wen Wan", "civil"),
+            clerk("approval", "孔捷", "Kong Jie", "approval"),
+            clerk("secretary", "文静", "Wen Jing", "consortium"),
+            new DemoUser("nodes", "程远", "Cheng Yuan", "consortium", Role.CLERK, Set.of("consortium-ops")),
+            delegate("delegate", "江涛", "Jiang Tao", "office"),
+            delegate("delegate2", "于晴", "Yu Qing", "tax"),
+            delegate("delegate3", "范宁", "Fan Ning", "bank"),
+            new DemoUser("officer", "沈宁", "Shen Ning", "office", Role.DATA_OFFICER, Set.of()),
+            new DemoUser("officer2", "罗岚", "Luo Lan", "office", Role.DATA_OFFICER, Set.of()),
+            new DemoUser("admin", "高远", "Gao Yuan", "office", Role.ADMINISTRATOR, Set.of()),
+            new DemoUser("admin2", "唐悦", "Tang Yue", "office", Role.ADMINISTRATOR, Set.of()));
+
+    private static final Set<Role> ROLES_IMPLYING_CLERK = Set.of(Role.SUPERVISOR, Role.CITY_OPERATOR);
+
+    private static final Set<String> STAFF_WHO_APPLY = Set.of("trainee");
+
+    private DemoAccounts() {}
+
+    /** @throws NoSuchElementException if there is no such demo user */
+    public static DemoUser user(String username) {
+        return ALL.stream()
+                .filter(user -> user.username().equals(username))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static DemoUser clerk(String username, String zh, String en, String department) {
+        return new DemoUser(username, zh, en, department, Role.CLERK, Set.of(department));
+    }
+
+    private static DemoUser delegate(String username, String zh, String en, String member) {
+        return new DemoUser(username, zh, en, "council", Role.CLERK, Set.of("council", "council-" + member));
+    }
+
+    /** Returns the accounts. Their pseudonyms are the same on every node. */
+    public static List<UserAccount> accounts(PasswordEncoder encoder) {
+        // Share one hash: separate salts would take seconds and cannot protect a public password.
+        String hash = encoder.encode(PASSWORD);
+        List<UserAccount> accounts = new ArrayList<>();
+        for (DemoUser user : ALL) {
+            accounts.add(UserAccount.of(user.actor(), user.username(), Map.of("zh", user.zh(), "en", user.en()), hash));
+        }
+        Actor worker = new Actor(DemoCredentials.personId(WORKER), "it", Set.of(), Set.of("it-worker"));
+        accounts.add(UserAccount.of(worker, WORKER, Map.of("zh", "演示程序", "en", "Demo worker"), hash));
+        return accounts;
+    }
+}

@@ -1,0 +1,233 @@
+package org.chancery.demo.office;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.chancery.console.account.AccountStore;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelService;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.scenario.ScenarioActors;
+import org.chancery.engine.scenario.ScenarioPlayer;
+import org.chancery.processes.ShippedPacks;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Fills a new demo with cases, in the background, by playing the scenarios that each pack lists in
+ * {@code demo/cases.json}. It does nothing in a cluster, or if anyone has applied.
+ */
+@ConditionalOnBooleanProperty("chancery.example-cases")
+class DemoCaseGenerator {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DemoCaseGenerator.class);
+
+    /** The demo's founder files one run in this many. Invented applicants without an account file the others. */
+    private static final int RUNS_PER_FOUNDER_RUN = 25;
+
+    /**
+     * One run in this many stops part-way, which leaves a case open. A scenario's first run never does, because its last
+     * lines may be the only ones that use a service.
+     */
+    private static final int RUNS_PER_UNFINISHED_RUN = 3;
+
+    /**
+     * @param scenarios how often to play each scenario, by its name without the extension
+     * @param variants replacements for texts in the scenarios. Each run takes the next of each list, with its own
+     *     number in place of a sequence of {@code #}.
+     */
+    record Plan(LinkedHashMap<String, Integer> scenarios, LinkedHashMap<String, List<String>> variants) {
+
+        Plan {
+            variants = variants == null ? new LinkedHashMap<>() : variants;
+        }
+
+        static Map<String, Plan> byPack() {
+            Map<String, Plan> plans = new LinkedHashMap<>();
+            ShippedPacks.demoPlans()
+                    .forEach((pack, json) -> plans.put(pack, JsonMapper.shared().readValue(json, Plan.class)));
+            return plans;
+        }
+
+        int runs() {
+            return scenarios.values().stream().mapToInt(Integer::intValue).sum();
+        }
+
+        String vary(String text, int run) {
+            String varied = text;
+            for (Map.Entry<String, List<String>> variant : variants.entrySet()) {
+                String next = variant.getValue().get(run % variant.getValue().size());
+                varied = varied.replace(
+                        variant.getKey(),
+                        Pattern.compile("#+")
+                                .matcher(next)
+                                .replaceAll(digits -> String.format(
+                                        Locale.ROOT, "%0" + digits.group().length() + "d", run)));
+            }
+            return varied;
+        }
+    }
+
+    private record Run(ModelFiles pack, Plan plan, String scenario) {
+
+        String service() {
+            return pack.manifest().orElseThrow().process();
+        }
+    }
+
+    private final Engine engine;
+    private final ShardRegistry shards;
+    private final AccountStore accounts;
+    private final DemoProgress progress;
+    private final Clock clock;
+    private final Thread worker =
+            Thread.ofPlatform().daemon().name("demo-cases").unstarted(this::generate);
+
+    private volatile boolean stopping;
+
+    DemoCaseGenerator(Engine engine, ShardRegistry shards, AccountStore accounts, DemoProgress progress, Clock clock) {
+        this.engine = engine;
+        this.shards = shards;
+        this.accounts = accounts;
+        this.progress = progress;
+        this.clock = clock;
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void start() {
+        if (engine.ledger().messaging().isEmpty()) {
+            worker.start();
+        }
+    }
+
+    @EventListener(ContextClosedEvent.class)
+    void stop() {
+        stopping = true;
+    }
+
+    private void generate() {
+        if (!awaitWritable() || hasApplications()) {
+            return;
+        }
+        Random random = new Random(1);
+        List<Run> runs = plannedRuns();
+        Collections.shuffle(runs, random);
+        ScenarioPlayer player = new ScenarioPlayer(
+                engine, ((EngineNode) shards.engine(ShardRegistry.MAIN)).processEngine(), engine.ledger(), clock);
+        LOG.info("Creating example cases in the background. Start with --empty to leave them out.");
+        Map<String, Integer> played = new HashMap<>();
+        Set<String> scenarios = new HashSet<>();
+        for (int number = 1; number <= runs.size() && awaitWritable(); number++) {
+            progress.set(number, runs.size());
+            Run run = runs.get(number - 1);
+            boolean repeated = !scenarios.add(run.service() + "/" + run.scenario());
+            play(
+                    player,
+                    run,
+                    played.merge(run.service(), 1, Integer::sum),
+                    number % RUNS_PER_FOUNDER_RUN == 1,
+                    repeated && number % RUNS_PER_UNFINISHED_RUN == 0 ? random.nextDouble(0.9) : 1);
+        }
+        LOG.info("Finished creating example cases.");
+    }
+
+    /** Other cases do not count, because the demo's data makes monitors open some at once. */
+    private boolean hasApplications() {
+        Actor auditor = account("auditor");
+        return engine.cases().list(auditor, "", 0, CaseService.MAX_RESULTS).stream()
+                .map(summary -> engine.cases().view(auditor, summary.number()).definitionId())
+                .anyMatch(definition -> engine.models().outline(definition).hasApplicant());
+    }
+
+    /** Returns false if the node is stopping. */
+    private boolean awaitWritable() {
+        while (!stopping && !isWritable()) {
+            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+        }
+        return !stopping;
+    }
+
+    private boolean isWritable() {
+        return engine.availability() == EngineAvailability.OPEN
+                && engine.ledger().status().subjectKeyQuorum()
+                && accounts.findByUsername("auditor").isPresent();
+    }
+
+    private List<Run> plannedRuns() {
+        Set<String> deployed = engine.models().versions().stream()
+                .map(ModelService.Version::key)
+                .collect(Collectors.toSet());
+        List<Run> runs = new ArrayList<>();
+        Plan.byPack()
+                .forEach((pack, plan) -> plan.scenarios()
+                        .forEach((scenario, times) -> runs.addAll(Collections.nCopies(
+                                times, new Run(ShippedPacks.files(pack), plan, scenario + ModelFiles.SCENARIO)))));
+        runs.removeIf(run -> !deployed.contains(run.service()));
+        return runs;
+    }
+
+    /**
+     * A run may fail because someone who is trying the demo has taken one of its tasks.
+     *
+     * @param number counts the runs of its pack, so that adding a pack does not change the others' data
+     */
+    private void play(ScenarioPlayer player, Run run, int number, boolean byFounder, double share) {
+        Map<String, String> files = new HashMap<>(run.pack().filterBySuffix(ModelFiles.SCENARIO));
+        files.replaceAll((name, text) -> run.plan().vary(text, number));
+        Actor applicant = byFounder ? account("founder") : newCitizen();
+        Map<String, Actor> actors = new HashMap<>(Map.of(applicant.organisation(), applicant));
+        try {
+            player.play(
+                    run.service(),
+                    files,
+                    run.scenario(),
+                    share,
+                    name -> name.startsWith(ScenarioActors.PARTY) || actors.containsKey(name)
+                            ? actors.computeIfAbsent(name, party -> newCitizen())
+                            : member(name));
+        } catch (RuntimeException e) {
+            if (!stopping) {
+                LOG.warn("Example {} stopped early: {}", run.scenario(), e.toString());
+            }
+        }
+    }
+
+    private static Actor newCitizen() {
+        return new Actor("p-" + UUID.randomUUID(), "public", Set.of(Actor.Role.APPLICANT), Set.of());
+    }
+
+    /** @param name see {@link ScenarioActors#named} */
+    private Actor member(String name) {
+        List<DemoAccounts.DemoUser> members = DemoAccounts.ALL.stream()
+                .filter(user -> user.groups().containsAll(ScenarioActors.groupsOf(name)))
+                .toList();
+        return account((name.contains("#") ? members.getLast() : members.getFirst()).username());
+    }
+
+    private Actor account(String username) {
+        return accounts.findByUsername(username).orElseThrow().actor();
+    }
+}

@@ -1,0 +1,48 @@
+package org.chancery.demo.office;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.chancery.console.form.FormExampleProvider;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.scenario.ScenarioExampleFinder;
+import org.chancery.processes.ShippedPacks;
+
+/** Takes a form's example data from the scenarios of the shipped packs. */
+class DemoExampleProvider implements FormExampleProvider {
+
+    /** Examples take the run numbers that follow those of the example cases, so their names are still free. */
+    private static final int SPARE_RUNS = 60;
+
+    private final AtomicInteger next = new AtomicInteger(new Random().nextInt(SPARE_RUNS));
+
+    @Override
+    public Map<String, Object> example(String service, String element, String schema) {
+        FormSchema form;
+        try {
+            form = FormSchema.parse(schema);
+        } catch (FormSchema.MalformedException unusable) {
+            return Map.of();
+        }
+        int spare = Math.floorMod(next.getAndIncrement(), SPARE_RUNS);
+        return DemoCaseGenerator.Plan.byPack().entrySet().stream()
+                .flatMap(pack ->
+                        finder(pack.getKey(), pack.getValue(), pack.getValue().runs() + 1 + spare)
+                                .find(service, element, form)
+                                .stream())
+                .findFirst()
+                .orElse(Map.of());
+    }
+
+    /** Varies the scenarios, so that each example has a name and numbers of its own. Those of the plan come first. */
+    private static ScenarioExampleFinder finder(String name, DemoCaseGenerator.Plan plan, int run) {
+        ModelFiles pack = ShippedPacks.files(name);
+        Map<String, String> files = new LinkedHashMap<>();
+        plan.scenarios().keySet().forEach(scenario -> files.put(scenario + ModelFiles.SCENARIO, ""));
+        files.putAll(pack.filterBySuffix(ModelFiles.SCENARIO));
+        files.replaceAll((file, text) -> plan.vary(text, run));
+        return new ScenarioExampleFinder(pack.manifest().orElseThrow().process(), files);
+    }
+}

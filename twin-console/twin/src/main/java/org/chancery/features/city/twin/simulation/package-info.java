@@ -1,6 +1,0 @@
-/**
- * A fictional city for the twin to monitor and control (ADR 0051). Code generates its layout, SUMO simulates its
- * traffic, and small models simulate its air, meters and lamps. As with a real city, the twin sees only what devices
- * report.
- */
-package org.chancery.features.city.twin.simulation;
