@@ -206,7 +206,7 @@
         <artifactId>maven-resources-plugin</artifactId>
         <configuration>
           <!-- Keeps the stylesheets that the Vaadin plugin has minified. -->
-          <changeDetection>TIMESTAMP</changeDetection>
+          <changeDetection>timestamp</changeDetection>
         </configuration>
       </plugin>
       <plugin>
@@ -241,6 +241,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <!-- This warns about every Maven property, so .mvn/jvm.config silences the plugin. -->
               <exportAntProperties>true</exportAntProperties>
               <target>
                 <uptodate property="frontend.current" targetfile="${frontend.packaged}/config/flow-build-info.json">
