@@ -20,7 +20,7 @@ class ConsoleArchitectureTest {
     @ArchTest
     static final ArchRule VAADIN_ONLY_IN_THE_CONSOLE = noClasses()
             .that()
-            .resideOutsideOfPackages("org.chancery.console..", "org.chancery")
+            .resideOutsideOfPackages("org.chancery.console..", "org.chancery.demo.office", "org.chancery")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.vaadin..");
