@@ -232,7 +232,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -274,14 +274,43 @@
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>bpm-engine</artifactId>
+        <artifactId>engine-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>bpm-engine</artifactId>
+        <artifactId>engine-spi</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-model</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-conformance</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-kernel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-workbench</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
@@ -362,7 +391,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

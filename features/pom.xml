@@ -38,6 +38,10 @@
       <artifactId>console-kit</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>engine-spi</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.swagger.core.v3</groupId>
       <artifactId>swagger-annotations-jakarta</artifactId>
     </dependency>
@@ -65,8 +69,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
-      <type>test-jar</type>
+      <artifactId>engine-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
+      <artifactId>engine-workbench</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
+      <artifactId>engine-workbench</artifactId>
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
@@ -143,8 +143,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
-      <type>test-jar</type>
+      <artifactId>engine-testkit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
+      <artifactId>engine-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>

@@ -15,7 +15,12 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
+      <artifactId>engine-spi</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Only its key-value store, for the state map -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>

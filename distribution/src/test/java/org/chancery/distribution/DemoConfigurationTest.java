@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.accounts.BankScheduler;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.city.twin.node.TwinNode;

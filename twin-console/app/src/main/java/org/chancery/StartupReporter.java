@@ -3,7 +3,7 @@ package org.chancery;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.startup.StartupLink;
 import org.chancery.startup.StartupNotice;
 import org.slf4j.Logger;

@@ -20,7 +20,7 @@ import org.chancery.demo.town.SimulatedCity.Trip;
 import org.chancery.demo.town.SimulatedCity.TripType;
 import org.chancery.demo.town.SimulationSetup;
 import org.chancery.demo.town.SyntheticCity;
-import org.chancery.engine.CaseService;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Effect;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.console.web.LogKeyFile;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.features.voting.belenios.Ballot;
 import org.chancery.features.voting.belenios.ElectionParameters;
 import org.chancery.features.voting.belenios.MessageCodec;

@@ -2,7 +2,7 @@ package org.chancery.cli;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.chancery.engine.EngineModules;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.startup.DataDirectoryMode;
 import org.chancery.terminal.CliTerminal;
 import org.chancery.terminal.CommandFailedException;

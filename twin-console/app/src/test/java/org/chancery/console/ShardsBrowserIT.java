@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.chancery.cli.CommandRun;
-import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.terminal.ExitCodes;
 import org.chancery.testkit.Requires;

@@ -10,8 +10,8 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UserPreferences;
 import org.chancery.console.shell.Widgets;
-import org.chancery.engine.Actor;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.core.annotation.Order;
 
 /** Adds the persona switch, and the progress of the example cases, to the header, and shows the tour. */

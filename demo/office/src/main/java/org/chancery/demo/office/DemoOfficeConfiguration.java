@@ -2,7 +2,7 @@ package org.chancery.demo.office;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.startup.InitialAccountProvider;
 import org.chancery.startup.MessageBundleName;
 import org.chancery.startup.StartupNotice;

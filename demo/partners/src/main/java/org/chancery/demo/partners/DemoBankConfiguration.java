@@ -3,7 +3,7 @@ package org.chancery.demo.partners;
 import java.time.Clock;
 import java.util.Optional;
 import org.chancery.audit.FinalityProver;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.accounts.BankScheduler;
 import org.chancery.features.accounts.FallbackBankProvider;
 import org.chancery.features.accounts.SimulatedBankService;

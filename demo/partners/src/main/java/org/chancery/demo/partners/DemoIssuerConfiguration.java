@@ -1,7 +1,7 @@
 package org.chancery.demo.partners;
 
 import java.util.List;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,6 +1,6 @@
 package org.chancery.demo.partners;
 
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.exchange.ExchangeProperties;
 import org.chancery.features.exchange.HttpTransport;
 import org.chancery.startup.DataDirectory;

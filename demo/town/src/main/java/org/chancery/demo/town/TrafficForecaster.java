@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.demo.town.SimulatedCity.Trip;
 import org.chancery.demo.town.SimulatedCity.TripType;
-import org.chancery.engine.DaemonThreads;
+import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.features.city.twin.TrafficForecastService.Outcome;
 import org.chancery.features.city.twin.TrafficForecastService.Plan;
 import org.slf4j.Logger;

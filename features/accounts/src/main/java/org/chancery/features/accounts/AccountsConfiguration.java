@@ -1,7 +1,7 @@
 package org.chancery.features.accounts;
 
 import java.util.Optional;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.accounts.bank.Bank;
 import org.chancery.features.accounts.bank.DirectoryBank;
 import org.chancery.processes.ServiceBundleProvider;

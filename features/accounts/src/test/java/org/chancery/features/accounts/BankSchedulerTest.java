@@ -10,7 +10,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.accounts.bank.DirectoryBank;
 import org.chancery.features.accounts.bank.SimulatedBank;
 import org.junit.jupiter.api.Test;

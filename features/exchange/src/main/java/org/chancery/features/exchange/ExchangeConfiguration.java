@@ -1,7 +1,7 @@
 package org.chancery.features.exchange;
 
 import java.time.Duration;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.processes.ServiceBundleProvider;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.startup.DataDirectory;

@@ -4,7 +4,7 @@ import com.nulabinc.zxcvbn.Zxcvbn;
 import java.util.List;
 import java.util.Map;
 import org.chancery.console.account.DemoCredentials;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.util.function.SingletonSupplier;
 

@@ -2,7 +2,7 @@ package org.chancery.console.account;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.UserAccount;
 
 /** What a production node must know of the demo's accounts in order to refuse them. */
 public final class DemoCredentials {

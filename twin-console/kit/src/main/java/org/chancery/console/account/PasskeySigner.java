@@ -3,7 +3,7 @@ package org.chancery.console.account;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
 import java.util.function.Function;
-import org.chancery.engine.UserAccount;
+import org.chancery.engine.api.account.UserAccount;
 
 /** Lets a feature ask the user to sign a challenge with a passkey. The application provides it as a bean. */
 public interface PasskeySigner {

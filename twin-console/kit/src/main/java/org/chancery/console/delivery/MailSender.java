@@ -2,7 +2,7 @@ package org.chancery.console.delivery;
 
 import java.time.Instant;
 import java.util.Locale;
-import org.chancery.engine.NotificationChannel;
+import org.chancery.engine.api.notification.NotificationChannel;
 
 /** Sends mail that is not about a case. The bean exists only if a mail server is configured. Thread-safe. */
 public interface MailSender {

@@ -1,6 +1,6 @@
 package org.chancery.console.delivery;
 
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.jsoup.nodes.Document;
 
 /**

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.DownloadResponses;
-import org.chancery.engine.Actor;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
 import org.chancery.ledger.Receipt;
 import org.springframework.http.ResponseEntity;
 

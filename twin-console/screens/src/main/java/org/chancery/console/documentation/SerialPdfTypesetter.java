@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.chancery.console.delivery.PdfTypesetter;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.jsoup.nodes.Document;
 import org.springframework.stereotype.Component;
 

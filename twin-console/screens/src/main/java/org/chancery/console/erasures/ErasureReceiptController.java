@@ -2,7 +2,7 @@ package org.chancery.console.erasures;
 
 import jakarta.annotation.security.PermitAll;
 import org.chancery.console.privacy.ErasureLinks;
-import org.chancery.engine.Engine;
+import org.chancery.engine.api.node.Engine;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

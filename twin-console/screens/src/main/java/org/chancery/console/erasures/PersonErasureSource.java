@@ -8,8 +8,8 @@ import org.chancery.console.privacy.ErasureDecisionPanel;
 import org.chancery.console.privacy.ErasureFormatter;
 import org.chancery.console.privacy.ErasureSource;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.engine.Engine;
-import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.api.erasure.ErasureService.Erasure;
+import org.chancery.engine.api.node.Engine;
 
 /** The persons named in cases. */
 record PersonErasureSource(Engine engine, ErrorMessages errors, ErasureFormatter formatter)

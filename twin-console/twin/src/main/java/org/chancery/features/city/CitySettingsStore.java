@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Properties;
-import org.chancery.engine.StartupException;
+import org.chancery.engine.api.StartupException;
 import org.chancery.startup.DataDirectory;
 import org.chancery.startup.DataDirectoryMode;
 import org.springframework.boot.WebApplicationType;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.console.account.AccountStore;
 import org.chancery.demo.town.SyntheticCity;
-import org.chancery.engine.Actor;
+import org.chancery.engine.api.Actor;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.testkit.Suite;

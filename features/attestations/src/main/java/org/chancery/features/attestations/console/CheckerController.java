@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.chancery.console.page.PortalModule;
 import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.web.ContentSecurityPolicy;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.token.Credential;
 import org.chancery.features.attestations.token.TrustedIssuer;

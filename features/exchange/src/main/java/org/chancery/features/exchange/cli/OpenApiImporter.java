@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.engine.form.FormSchema;
-import org.chancery.engine.json.JsonCodec;
-import org.chancery.engine.template.TemplateProperties;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.terminal.CommandFailedException;
 
 /**

@@ -33,7 +33,7 @@ import org.chancery.console.page.HtmlTable;
 import org.chancery.console.page.PortalModule;
 import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.shell.MessageBanner.Kind;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Board;
 import org.chancery.features.voting.ElectionService.Election;
