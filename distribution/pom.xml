@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-app</artifactId>
     </dependency>
     <!-- The installed features. -->
     <dependency>
@@ -77,6 +77,24 @@
       <groupId>org.chancery</groupId>
       <artifactId>attestations</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <!-- Loaded only under the demo profile. -->
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-office</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-partners</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-town</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
     </dependency>
 
     <dependency>

@@ -25,7 +25,7 @@ class FeatureArchitectureTest extends ArchitectureRules {
             .resideInAnyPackage("..console..", "..eventlog..", "..api..")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                            "org.chancery",
+                            "org.chancery.startup",
                             "org.chancery.engine..",
                             "org.chancery.ledger.*..",
                             "org.chancery.processes..",

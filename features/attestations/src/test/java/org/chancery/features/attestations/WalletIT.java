@@ -29,7 +29,7 @@ import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RouteCheck;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.Engine;

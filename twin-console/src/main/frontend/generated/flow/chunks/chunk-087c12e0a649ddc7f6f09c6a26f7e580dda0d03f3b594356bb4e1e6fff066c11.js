@@ -1,0 +1,1 @@
+import '@vaadin/progress-bar/src/vaadin-progress-bar.js';

@@ -1,0 +1,3 @@
+import 'Frontend/form/chancery-form.js';
+import 'Frontend/form/typed-input.js';
+import 'Frontend/diagram/chancery-diagram.js';
