@@ -3,6 +3,7 @@ package org.chancery.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.stream.Stream;
 
 /** Keeps libraries that we want to lose or to upgrade in few places. */
 class LibraryArchitectureTest extends ArchitectureRules {
@@ -20,4 +21,20 @@ class LibraryArchitectureTest extends ArchitectureRules {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind..");
+
+    /** Our version of Operaton is no longer maintained. An upgrade has to revisit these packages, and no others. */
+    static final ArchRule OPERATON_INTERNALS_ONLY_IN_KNOWN_PACKAGES = noClasses()
+            .that()
+            .resideOutsideOfPackages(Stream.of("""
+                    flow operaton recovery scripting
+                    admin archive cases delegation deployment documents inbox message node notification persistence rest
+                    shard sla task waiting
+                    lab sandbox scenario workbench""".split("\\s+"))
+                    .map(name -> "org.chancery.engine." + name)
+                    .toArray(String[]::new))
+            .and()
+            .resideOutsideOfPackage("org.chancery.perf..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.operaton.bpm.engine..impl..");
 }

@@ -3,7 +3,6 @@ package org.chancery.engine.cases;
 import java.util.List;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.CaseRepository;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.history.event.HistoricIdentityLinkLogEventEntity;
 import org.operaton.bpm.engine.impl.history.event.HistoryEvent;
 import org.operaton.bpm.engine.impl.history.event.HistoryEventTypes;
@@ -25,7 +24,7 @@ public final class CaseGroupRecorder implements HistoryEventHandler {
                 && IdentityLinkType.CANDIDATE.equals(link.getType())
                 && link.getGroupId() != null
                 && link.getRootProcessInstanceId() != null) {
-            new CaseRepository(CommandTransactionRunner.connection(Context.getCommandContext()))
+            new CaseRepository(CommandTransactionRunner.connection())
                     .addGroup(link.getRootProcessInstanceId(), link.getGroupId(), link.getTaskId());
         }
     }

@@ -20,7 +20,6 @@ import org.chancery.engine.spi.cases.CaseExtension;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.impl.bpmn.behavior.BoundaryEventActivityBehavior;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.pvm.PvmScope;
 import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
@@ -39,7 +38,7 @@ public final class CaseLifecycleListener implements ExecutionListener {
         if (!(execution instanceof ExecutionEntity instance) || instance.getSuperExecution() != null) {
             return; // a called process belongs to its caller's case
         }
-        CaseRepository cases = new CaseRepository(CommandTransactionRunner.connection(Context.getCommandContext()));
+        CaseRepository cases = new CaseRepository(CommandTransactionRunner.connection());
         cases.findByRoot(instance.getProcessInstanceId()).ifPresent(found -> {
             if (EVENTNAME_START.equals(execution.getEventName())) {
                 CaseExtension.installed().forEach(module -> module.onCaseStarted(found.number(), clock));
@@ -52,7 +51,7 @@ public final class CaseLifecycleListener implements ExecutionListener {
     private void onEnd(CaseRepository cases, CaseEntity caseEntity, ExecutionEntity instance) {
         Status status = endStatus(caseEntity, instance);
         Instant now = clock.instant();
-        Connection connection = CommandTransactionRunner.connection(Context.getCommandContext());
+        Connection connection = CommandTransactionRunner.connection();
         new CaseSlaClock(connection, caseEntity.number(), caseEntity.rootId(), now).close();
         cases.markEnded(caseEntity.number(), status, now);
         CaseExtension.installed().forEach(module -> module.onCaseChanged(caseEntity.number(), clock));
@@ -101,7 +100,7 @@ public final class CaseLifecycleListener implements ExecutionListener {
     /** Finds the case number of an execution, including in called processes. */
     public static Optional<String> findCaseNumber(DelegateExecution execution) {
         String root = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        CaseRepository cases = new CaseRepository(CommandTransactionRunner.connection(Context.getCommandContext()));
+        CaseRepository cases = new CaseRepository(CommandTransactionRunner.connection());
         return cases.findByRoot(root).map(CaseEntity::number);
     }
 

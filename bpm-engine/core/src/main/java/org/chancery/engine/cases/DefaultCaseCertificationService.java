@@ -27,11 +27,11 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
  * Implements case certification. It authorises the recording of deviations for all entry points; the conformance
@@ -251,7 +251,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
                 actor.personId(),
                 actor.organisation(),
                 role,
-                ClockUtil.getCurrentTime().toInstant());
+                EngineTransaction.now());
     }
 
     /** Applies a function to a visible case. A case hidden from the user is reported as not found. */

@@ -34,7 +34,6 @@ import org.chancery.engine.waiting.ErrorEventFinder;
 import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.delegate.BpmnError;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /** A service task's view of its case, backed by Operaton's execution. */
@@ -49,7 +48,7 @@ public final class ExecutionTaskContext implements ServiceTaskContext {
 
     ExecutionTaskContext(DelegateExecution execution, SubjectKeyStore keys, ShardContext shard, EngineConfig config) {
         this.execution = execution;
-        this.connection = CommandTransactionRunner.connection(Context.getCommandContext());
+        this.connection = CommandTransactionRunner.connection();
         this.keys = keys;
         this.shard = shard;
         this.clock = config.clock();

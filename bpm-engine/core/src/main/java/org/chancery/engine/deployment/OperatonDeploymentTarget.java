@@ -33,7 +33,7 @@ public final class OperatonDeploymentTarget implements DeploymentTarget {
 
     @Override
     public Connection connection() {
-        return CommandTransactionRunner.connection(Context.getCommandContext());
+        return CommandTransactionRunner.connection();
     }
 
     @Override

@@ -1,2 +1,2 @@
-/** The gate through which personal and closed data leaves the engine. */
+/** Applies the disclosure gate to a case's fields. */
 package org.chancery.engine.disclosure;

@@ -23,7 +23,6 @@ import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.ledger.SubjectKeyStore;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.Session;
 import org.operaton.bpm.engine.impl.interceptor.SessionFactory;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
@@ -60,7 +59,7 @@ public final class PersonalValueSession implements PersonalValueStore {
     @Override
     public Optional<PersonalValue> findField(ExecutionEntity execution, String name) {
 
-        Connection connection = CommandTransactionRunner.connection(Context.getCommandContext());
+        Connection connection = CommandTransactionRunner.connection();
         return definitionsOfCase(execution)
                 .flatMap(files.get()::forms)
                 .flatMap(form -> form.field(name).stream())
@@ -88,7 +87,7 @@ public final class PersonalValueSession implements PersonalValueStore {
                                 .computeIfAbsent(
                                         execution.getRootProcessInstanceId(),
                                         root -> CaseHistoryService.findDefinitions(
-                                                CommandTransactionRunner.connection(Context.getCommandContext()), root))
+                                                CommandTransactionRunner.connection(), root))
                                 .stream())
                 : running.stream();
     }

@@ -5,7 +5,6 @@ import org.chancery.engine.spi.sql.Jdbc;
 import org.operaton.bpm.engine.delegate.TaskListener;
 import org.operaton.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.operaton.bpm.engine.impl.task.TaskDefinition;
@@ -15,7 +14,7 @@ import org.operaton.bpm.engine.impl.util.xml.Element;
 public final class TaskDraftCleanupListener extends AbstractBpmnParseListener {
 
     private final TaskListener deleteDrafts = task -> Jdbc.update(
-            CommandTransactionRunner.connection(Context.getCommandContext()),
+            CommandTransactionRunner.connection(),
             "delete from CH_DRAFT where TASK_ID_ = ?",
             task.getId());
 

@@ -16,7 +16,6 @@ import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.engine.spi.template.TemplateTask;
-import org.operaton.bpm.engine.impl.context.Context;
 
 /** Provides {@code ${awaitFinality}}, a step that waits until the case's latest record is final. */
 public final class FinalityModule implements ServiceExtension, TemplateExtension, ScenarioExtension {

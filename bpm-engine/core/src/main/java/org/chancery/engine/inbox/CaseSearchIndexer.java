@@ -13,7 +13,6 @@ import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.history.event.HistoricVariableUpdateEventEntity;
 import org.operaton.bpm.engine.impl.history.event.HistoryEvent;
 import org.operaton.bpm.engine.impl.history.event.HistoryEventTypes;
@@ -52,7 +51,7 @@ public final class CaseSearchIndexer implements HistoryEventHandler {
         if (event instanceof HistoricVariableUpdateEventEntity variable
                 && changesTextOfRoot(variable)
                 && indexedFields(variable.getProcessDefinitionId()).contains(variable.getVariableName())) {
-            Connection connection = CommandTransactionRunner.connection(Context.getCommandContext());
+            Connection connection = CommandTransactionRunner.connection();
             SearchTermRepository terms = new SearchTermRepository(connection);
             String root = variable.getExecutionId();
             terms.put(

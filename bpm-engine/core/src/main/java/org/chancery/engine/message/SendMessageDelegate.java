@@ -18,7 +18,6 @@ import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.model.MessageDeclarations;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.JavaDelegate;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /** Implements {@code ${sendMessage}}. The message is sent if and only if the sender's transaction commits. */
@@ -35,7 +34,7 @@ public final class SendMessageDelegate implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
-        Connection connection = CommandTransactionRunner.connection(Context.getCommandContext());
+        Connection connection = CommandTransactionRunner.connection();
         MessageDeclarations model = shard.replica()
                 .models()
                 .files()

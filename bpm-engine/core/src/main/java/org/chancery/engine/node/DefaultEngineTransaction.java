@@ -29,6 +29,7 @@ import org.chancery.engine.spi.cases.ProjectionReader;
 import org.chancery.engine.spi.cases.WaitingStep;
 import org.chancery.engine.spi.cases.WorkScope;
 import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.task.ActorAuthority;
 import org.chancery.engine.waiting.ExternalTaskStep;
 import org.chancery.ledger.SubjectKeyStore;
@@ -64,6 +65,17 @@ record DefaultEngineTransaction(Connection connection) implements EngineTransact
     @Override
     public ProjectionReader projection() {
         return CaseArchive.of(connection);
+    }
+
+    @Override
+    public List<ProcessVersion> findVersions(String process) {
+        String sql = "select ID_, VERSION_ from ACT_RE_PROCDEF where KEY_ = ? order by VERSION_ desc";
+        return Jdbc.query(connection, sql, row -> new ProcessVersion(row.getString(1), row.getInt(2)), process);
+    }
+
+    @Override
+    public boolean isRunning(String rootId) {
+        return Jdbc.exists(connection, "select 1 from ACT_RU_EXECUTION where ID_ = ?", rootId);
     }
 
     @Override

@@ -10,10 +10,10 @@ import org.chancery.engine.api.integrity.RowRestoration;
 import org.chancery.engine.cluster.RestorationService;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.privacy.PublicReasonFormat;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
  * Records the {@code rows-restored} transition, which belongs to no case. It contains the {@code node}, the row counts
@@ -62,7 +62,7 @@ final class DefaultRestorationService implements RestorationService {
                         "columns", row.columns()))
                 .toList();
         return new BusinessTransition(
-                        "rows-restored", ClockUtil.getCurrentTime().toInstant())
+                        "rows-restored", EngineTransaction.now())
                 .with("node", restoration.node())
                 .with("tables", tables)
                 .with("ground", PublicReasonFormat.validate(restoration.ground()))

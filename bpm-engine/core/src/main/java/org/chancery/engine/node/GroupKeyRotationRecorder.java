@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.membership.GroupKeyRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.GroupCipher.Rotation;
 import org.chancery.ledger.Ledger;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
  * Records each rotation of the group key in the ledger, once. The key is rotated while all voters are stopped, so the
@@ -58,7 +58,7 @@ final class GroupKeyRotationRecorder implements Runnable {
     }
 
     private static boolean insertIfAbsent(Connection connection, String key, Optional<Rotation> rotation) {
-        Instant now = ClockUtil.getCurrentTime().toInstant();
+        Instant now = EngineTransaction.now();
         boolean inserted = new GroupKeyRepository(connection).add(key, now);
         if (inserted) {
             CaseEventRecorder.annotate(connection, transition(key, rotation, now));

@@ -3,10 +3,10 @@ package org.chancery.engine.node;
 import java.sql.Connection;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.proof.NodeSigningKey;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
  * Records this node's record signing key in the ledger once, as a {@code node-key} transition with the {@code node} and
@@ -41,7 +41,7 @@ final class NodeKeyRecorder implements Runnable {
             CaseEventRecorder.annotate(
                     connection,
                     new BusinessTransition(
-                                    "node-key", ClockUtil.getCurrentTime().toInstant())
+                                    "node-key", EngineTransaction.now())
                             .with("node", node)
                             .with("key", key.text()));
         }

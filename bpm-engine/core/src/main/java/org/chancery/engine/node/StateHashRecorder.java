@@ -6,9 +6,9 @@ import java.util.function.Supplier;
 import org.chancery.engine.api.integrity.StateHash;
 import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
-import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
  * Records each snapshot's state hash in the ledger once, as a {@link StateHash#TRANSITION_TYPE} transition without a
@@ -44,7 +44,7 @@ final class StateHashRecorder implements Runnable {
                     connection,
                     new BusinessTransition(
                                     StateHash.TRANSITION_TYPE,
-                                    ClockUtil.getCurrentTime().toInstant())
+                                    EngineTransaction.now())
                             .with("size", state.size())
                             .with("hash", state.total()));
         }

@@ -15,7 +15,6 @@ import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.cases.ProjectionReader;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.ProjectionQuery;
-import org.operaton.bpm.engine.impl.context.Context;
 
 /**
  * Gives a transaction access to archived cases (ADR 0062). Their rows are in the ledger; the case projection only says
@@ -34,7 +33,7 @@ public final class CaseArchive implements ProjectionReader {
     /** @param connection the current transaction's connection, or the projection's during a query of that transaction */
     public static CaseArchive of(Connection connection) {
         return new CaseArchive(
-                isDatabase(connection) ? connection : CommandTransactionRunner.connection(Context.getCommandContext()));
+                isDatabase(connection) ? connection : CommandTransactionRunner.connection());
     }
 
     /** Returns whether this is a connection to the database, not to the projection. */

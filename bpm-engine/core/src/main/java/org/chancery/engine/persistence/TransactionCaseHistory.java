@@ -46,4 +46,14 @@ public record TransactionCaseHistory(Connection connection) implements CaseHisto
     public String cancelledSql() {
         return "ACT_INST_STATE_ = " + ActivityInstanceState.CANCELED.getStateCode();
     }
+
+    @Override
+    public String tokensSql() {
+        return "ACT_RU_EXECUTION r where r.PROC_DEF_ID_ = ? and r.IS_EVENT_SCOPE_ = false";
+    }
+
+    @Override
+    public String incidentsSql() {
+        return "ACT_RU_INCIDENT i join ACT_RU_EXECUTION r on r.ID_ = i.PROC_INST_ID_ where i.PROC_DEF_ID_ = ?";
+    }
 }

@@ -65,7 +65,7 @@ public final class TaskAuthorizationSession implements InterventionGuard {
     }
 
     static Connection connection() {
-        return CommandTransactionRunner.connection(Context.getCommandContext());
+        return CommandTransactionRunner.connection();
     }
 
     /**

@@ -13,6 +13,7 @@ import org.operaton.bpm.engine.BadUserRequestException;
 import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.SuspendedEntityInteractionException;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 
 /** Runs each block as one Operaton command. Thread-safe. */
@@ -99,6 +100,10 @@ public final class CommandTransactionRunner implements TransactionRunner {
     }
 
     /** Returns the connection of the command running on this thread. */
+    public static Connection connection() {
+        return connection(Context.getCommandContext());
+    }
+
     public static Connection connection(CommandContext context) {
         return context.getDbSqlSession().getSqlSession().getConnection();
     }

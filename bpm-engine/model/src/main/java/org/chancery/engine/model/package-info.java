@@ -1,5 +1,5 @@
 /**
- * Validates, deploys and provides process models.
+ * Reads and validates process models.
  *
  * <h2>Rules for model authors</h2>
  *

@@ -49,4 +49,13 @@ public interface CaseHistoryReader {
 
     /** Returns the condition for a cancelled activity instance in {@link #stepsSql}. */
     String cancelledSql();
+
+    /**
+     * Like {@link #stepsSql}, for the tokens {@code r} of one definition in the database, whose element is
+     * {@code r.ACT_ID_}. Unlike the history, it includes tokens whose job is waiting or failing before the step.
+     */
+    String tokensSql();
+
+    /** Like {@link #tokensSql}, for the incidents {@code i}, whose element is {@code i.ACTIVITY_ID_}. */
+    String incidentsSql();
 }

@@ -18,6 +18,9 @@ import org.chancery.ledger.SubjectKeyStore;
  */
 public interface EngineTransaction {
 
+    /** One deployed version of a process. */
+    record ProcessVersion(String definitionId, int number) {}
+
     /** @param connection the transaction's connection, or the projection's during a query of that transaction */
     static EngineTransaction of(Connection connection) {
         return EngineRuntime.INSTANCE.transaction(connection);
@@ -66,6 +69,12 @@ public interface EngineTransaction {
     CaseHistoryReader history();
 
     ProjectionReader projection();
+
+    /** Returns the deployed versions of a process, newest first. */
+    List<ProcessVersion> findVersions(String process);
+
+    /** Returns whether a case's root process instance has not ended. */
+    boolean isRunning(String rootId);
 
     /** Finds a member of staff. Only in the main shard. */
     Optional<OrganisationService.Member> findStaff(String personId);

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.NotFound;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.accounts.Book;
 
@@ -65,11 +66,7 @@ public record BookRepository(Connection connection) {
     }
 
     String definitionId(Declared declared) {
-        return Jdbc.strings(
-                        connection,
-                        "select ID_ from ACT_RE_PROCDEF where KEY_ = ? order by VERSION_ desc limit 1",
-                        declared.owner())
-                .getFirst();
+        return EngineTransaction.of(connection).findVersions(declared.owner()).getFirst().definitionId();
     }
 
     /** Returns whether anything was posted, reserved, frozen or requested in the book. */

@@ -20,9 +20,6 @@ record MonitorRepository(Connection connection) {
     /** @param pack the hash of the pack's files */
     record Deployed(String name, String process, String pack, Audience audience, String cursor) {}
 
-    /** The latest version of a process. */
-    record Version(String definitionId, String deploymentId, int number) {}
-
     /** Transfers that are posted but not evaluated. */
     record Queued(String id, String book, List<String> transfers) {}
 
@@ -64,15 +61,6 @@ record MonitorRepository(Connection connection) {
                         monitor.cursor())
                 && Jdbc.update(connection, "update CH_MONITOR set CURSOR_ = ? where NAME_ = ?", cursor, monitor.name())
                         > 0;
-    }
-
-    Version findVersion(String process) {
-        return Jdbc.first(
-                        connection,
-                        "select ID_, DEPLOYMENT_ID_, VERSION_ from ACT_RE_PROCDEF where KEY_ = ? order by VERSION_ desc limit 1",
-                        row -> new Version(row.getString(1), row.getString(2), row.getInt(3)),
-                        process)
-                .orElseThrow();
     }
 
     /** Queues the transfers if a monitor follows their book. */

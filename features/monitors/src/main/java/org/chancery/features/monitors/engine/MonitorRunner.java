@@ -22,6 +22,7 @@ import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.accounts.BookService.Transfer;
 import org.chancery.features.accounts.engine.BookRepository;
@@ -183,7 +184,7 @@ final class MonitorRunner implements AutoCloseable {
     private void report(MonitorRepository repository, AlertWriter.Batch batch, List<MonitorEvaluator.Match> matches) {
         for (MonitorEvaluator.Match match : matches) {
             String json = JsonCodec.write(
-                    toEvidence(match, repository.findVersion(match.monitor().process())));
+                    toEvidence(match, EngineTransaction.of(repository.connection()).findVersions(match.monitor().process()).getFirst()));
             batch.report(match.monitor().audience(), toBreach(match, json)).ifPresent(alert -> {
                 repository.insertEvidence(alert, json);
                 if (match.row().opensCase()) {
@@ -194,7 +195,7 @@ final class MonitorRunner implements AutoCloseable {
         }
     }
 
-    private static Evidence toEvidence(MonitorEvaluator.Match match, MonitorRepository.Version version) {
+    private static Evidence toEvidence(MonitorEvaluator.Match match, EngineTransaction.ProcessVersion version) {
         Monitor monitor = match.monitor();
         return new Evidence(
                 monitor.name(),

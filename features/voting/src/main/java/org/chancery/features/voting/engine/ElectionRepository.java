@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.voting.ElectionService;
@@ -100,7 +101,7 @@ record ElectionRepository(Connection connection) {
     }
 
     boolean isCaseRunning(StoredElection election) {
-        return Jdbc.exists(connection, "select 1 from ACT_RU_EXECUTION where ID_ = ?", election.rootId());
+        return EngineTransaction.of(connection).isRunning(election.rootId());
     }
 
     /** Adds an event to the election's case. */

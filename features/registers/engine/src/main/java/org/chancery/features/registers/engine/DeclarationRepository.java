@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.registers.RegisterDeclaration;
 
@@ -74,11 +75,7 @@ record DeclarationRepository(Connection connection) {
 
     /** Returns the latest version of the owning service, which has the register's texts. */
     String definitionId(Declared declared) {
-        return Jdbc.strings(
-                        connection,
-                        "select ID_ from ACT_RE_PROCDEF where KEY_ = ? order by VERSION_ desc limit 1",
-                        declared.owner())
-                .getFirst();
+        return EngineTransaction.of(connection).findVersions(declared.owner()).getFirst().definitionId();
     }
 
     void save(Declared declared) {

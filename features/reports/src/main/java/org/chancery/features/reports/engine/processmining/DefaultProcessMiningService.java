@@ -10,9 +10,9 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.model.DeployedModels;
 import org.chancery.engine.spi.record.ParsedRecord;
-import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.reports.api.CaseHistory;
 import org.chancery.features.reports.api.ProcessMiningService;
@@ -67,9 +67,7 @@ public record DefaultProcessMiningService(
     /** Returns the definition ids by model hash. Versions share a hash if only a form or a text changed. */
     private Map<String, List<String>> definitions(String service) {
         return transactions
-                .run(connection -> Jdbc.query(
-                        connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), service))
-                .stream()
+                .run(connection -> EngineTransaction.of(connection).findVersions(service)).stream().map(EngineTransaction.ProcessVersion::definitionId)
                 .collect(Collectors.groupingBy(models::modelHash));
     }
 

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.model.DeployedModels;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.model.ProcessMetadata;
-import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.features.reports.api.StatisticsService;
 
@@ -29,9 +29,8 @@ public final class DefaultStatisticsService implements StatisticsService {
     @Override
     public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
         StatisticsScope scope = transactions.run(connection -> StatisticsScope.of(connection, actor));
-        List<String> definitions = transactions.run(connection -> Jdbc.query(
-                connection, "select ID_ from ACT_RE_PROCDEF where KEY_ = ?", row -> row.getString(1), process));
-        return StatisticsMerger.mergeSteps(definitions.stream()
+        var versions = transactions.run(connection -> EngineTransaction.of(connection).findVersions(process));
+        return StatisticsMerger.mergeSteps(versions.stream().map(EngineTransaction.ProcessVersion::definitionId)
                 .filter(definition -> models.modelHash(definition).equals(sha256))
                 .flatMap(definition -> steps(scope, definition, ended)));
     }

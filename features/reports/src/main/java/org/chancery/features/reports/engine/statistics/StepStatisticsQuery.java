@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.chancery.engine.spi.cases.CaseHistoryReader;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.sql.Jdbc;
@@ -39,14 +40,14 @@ final class StepStatisticsQuery {
             Connection connection, String definition, List<ModelStep> steps, StatisticsScope scope, Instant now) {
         this.definition = definition;
         this.scope = scope;
-        // Use the runtime table: history lacks tokens whose job is waiting or failing before the step.
+        CaseHistoryReader history = EngineTransaction.of(connection).history();
         tokens = countByElement(
-                connection, "r.ACT_ID_", "ACT_RU_EXECUTION r where r.PROC_DEF_ID_ = ? and r.IS_EVENT_SCOPE_ = false");
+                connection, "r.ACT_ID_", history.tokensSql());
         overdue = countOverdue(connection, steps, now);
         incidents = countByElement(
                 connection,
                 "i.ACTIVITY_ID_",
-                "ACT_RU_INCIDENT i join ACT_RU_EXECUTION r on r.ID_ = i.PROC_INST_ID_ where i.PROC_DEF_ID_ = ?");
+                history.incidentsSql());
     }
 
     private Map<String, Long> countOverdue(Connection connection, List<ModelStep> steps, Instant now) {
