@@ -20,7 +20,6 @@
   <modules>
     <module>ratings</module>
     <module>alerts</module>
-    <module>city</module>
     <module>reports</module>
     <module>registers</module>
     <module>registers/engine</module>
@@ -34,12 +33,32 @@
 
   <dependencies>
     <dependency>
+      <!-- With the libraries that appear in its API: Vaadin, Spring MVC, jsoup, picocli and Jackson. -->
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-kit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>engine-spi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.swagger.core.v3</groupId>
+      <artifactId>swagger-annotations-jakarta</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>console-app</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
       <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Tests sign in as the demo's personas. -->
+      <groupId>org.chancery</groupId>
+      <artifactId>demo-office</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -60,7 +79,7 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-app</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -81,6 +81,17 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>demo-town</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>accounts</artifactId>
       <version>${project.version}</version>
       <exclusions>
@@ -159,7 +170,7 @@
     <dependency>
       <!-- It reads the shipped packs. -->
       <groupId>org.chancery</groupId>
-      <artifactId>twin-console</artifactId>
+      <artifactId>console-kit</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -177,7 +188,11 @@
       <exclusions>
         <exclusion>
           <groupId>org.chancery</groupId>
-          <artifactId>twin-console</artifactId>
+          <artifactId>console-app</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.chancery</groupId>
+          <artifactId>console-kit</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -56,7 +56,7 @@ class FeatureClusterIT {
                     .contains("nodes.feature-required");
 
             HttpResponse<String> proposal = one.post("admin", PROPOSALS, ENABLE_VOTING);
-            String confirmation = PROPOSALS + "/" + FeatureNodeProcess.succeed(proposal).path("number").asText() + "/confirm";
+            String confirmation = PROPOSALS + "/" + FeatureNodeProcess.succeed(proposal).path("number").asString() + "/confirm";
             FeatureNodeProcess.await()
                     .untilAsserted(() -> FeatureNodeProcess.succeed(three.post("admin2", confirmation, ENABLE_VOTING)));
             for (FeatureNodeProcess node : List.of(one, two, three)) {

@@ -2,7 +2,6 @@ package org.chancery.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -22,11 +21,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.chancery.cli.ChanceryCommand;
-import org.chancery.console.security.DemoAccounts;
-import org.chancery.console.security.NodeTokenVerifier;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.ledger.PortAllocator;
+import org.chancery.terminal.NodeApiClient;
 import org.chancery.testkit.TestJvm;
+import tools.jackson.databind.JsonNode;
 
 /** A demo node in a process of its own, because a process has only one list of features. */
 public final class FeatureNodeProcess implements AutoCloseable {
@@ -115,14 +115,14 @@ public final class FeatureNodeProcess implements AutoCloseable {
                 .forEach(field -> form.put(field.getKey(), Map.of("value", field.getValue())));
         String number = succeed(post("founder", "/engine-rest/process-definition/key/est/start", Map.of("variables", form)))
                 .path("businessKey")
-                .asText();
+                .asString();
         JsonNode task = await().until(
                         () -> succeed(get("auditor", "/engine-rest/task?taskDefinitionKey=register")),
                         tasks -> !tasks.isEmpty())
                 .get(0);
         succeed(post(
                 "registrar",
-                "/engine-rest/task/" + task.path("id").asText() + "/complete",
+                "/engine-rest/task/" + task.path("id").asString() + "/complete",
                 Map.of("variables", Map.of("registrarDecision", Map.of("value", "grant")))));
         assertThat(succeed(get("auditor", "/api/cases/" + number)).toString()).contains("云杉");
         await().until(this::hasCompany);
@@ -150,7 +150,7 @@ public final class FeatureNodeProcess implements AutoCloseable {
                     HttpRequest.newBuilder()
                             .header("Content-Type", "application/json")
                             .header("Idempotency-Key", UUID.randomUUID().toString())
-                            .header(NodeTokenVerifier.HEADER, Files.readString(data.resolve("node.token")).strip())
+                            .header(NodeApiClient.NODE_TOKEN_HEADER, Files.readString(data.resolve("node.token")).strip())
                             .POST(HttpRequest.BodyPublishers.ofString(JsonCodec.write(body))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

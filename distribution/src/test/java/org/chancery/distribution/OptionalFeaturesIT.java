@@ -104,14 +104,14 @@ class OptionalFeaturesIT {
         return FeatureNodeProcess.succeed(node.post("analyst", "/api/packs", proposal))
                 .path("errors")
                 .valueStream()
-                .filter(error -> error.path("code").asText().equals("pack.module"))
-                .map(error -> error.path("resource").asText() + ": " + error.at("/details/name").asText())
+                .filter(error -> error.path("code").asString().equals("pack.module"))
+                .map(error -> error.path("resource").asString() + ": " + error.at("/details/name").asString())
                 .toList();
     }
 
     private static List<String> processes(FeatureNodeProcess node) {
         return FeatureNodeProcess.succeed(node.get("auditor", "/engine-rest/process-definition"))
-                .findValuesAsText("key");
+                .findValuesAsString("key");
     }
 
     private static List<String> tables(EngineConfig.Database database) throws SQLException {

@@ -16,7 +16,8 @@ import java.util.TreeSet;
 
 /**
  * Generates the error code reference from every module's {@code messages_en.properties}. Every key before a line
- * {@code # Screens} is an error code. In bundles below a {@code console} package, only keys under {@code api.} are.
+ * {@code # Screens} is an error code. In the demo's bundles and those below a {@code console} package, only keys under
+ * {@code api.} are.
  */
 final class ErrorCodePageGenerator {
 
@@ -66,7 +67,7 @@ final class ErrorCodePageGenerator {
     private static Map<String, String> messages(Path file) throws IOException {
         Properties bundle = new Properties();
         bundle.load(new StringReader(Files.readString(file).split("(?m)^# Screens$", 2)[0]));
-        String prefix = MainSources.relativePath(file).contains("/console/") ? API_PREFIX : "";
+        String prefix = MainSources.relativePath(file).matches("demo/.*|.*/console/.*") ? API_PREFIX : "";
         Map<String, String> messages = new TreeMap<>();
         bundle.stringPropertyNames().stream()
                 .filter(key -> key.startsWith(prefix))

@@ -6,7 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Dependency rules for the application module. */
+/** Dependency rules within the console that its module borders do not enforce. */
 class ConsoleArchitectureTest extends ArchitectureRules {
 
     ConsoleArchitectureTest() {
@@ -20,7 +20,9 @@ class ConsoleArchitectureTest extends ArchitectureRules {
                 "org.chancery.http..",
                 "org.chancery.ledger..",
                 "org.chancery.processes..",
-                "org.chancery.rules..");
+                "org.chancery.rules..",
+                "org.chancery.startup..",
+                "org.chancery.terminal..");
     }
 
     static final ArchRule VAADIN_ONLY_IN_THE_CONSOLE = noClasses()
@@ -50,12 +52,12 @@ class ConsoleArchitectureTest extends ArchitectureRules {
             .dependOnClassesThat()
             .resideInAnyPackage("org.operaton..", "org.apache.ratis..", "java.sql..");
 
-    static final ArchRule VIEWS_DO_NOT_DEPEND_ON_ROOT_PACKAGE = noClasses()
+    static final ArchRule VIEWS_DO_NOT_DEPEND_ON_STARTUP_CODE = noClasses()
             .that()
             .resideInAPackage("org.chancery.console..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.chancery");
+            .resideInAnyPackage("org.chancery", "org.chancery.startup");
 
     static final ArchRule NOTHING_DEPENDS_ON_THE_CLI = noClasses()
             .that()

@@ -2,7 +2,6 @@ package org.chancery.engine.recovery;
 
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +19,8 @@ import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Decodes all row changes of a leaf: its row images, plus the markers that show it was applied. */
 final class LeafImageDecoder {
@@ -84,21 +85,21 @@ final class LeafImageDecoder {
     static String readKind(Leaf leaf) {
         try {
             JsonNode root = JSON.readTree(leaf.publicPart());
-            int version = root == null ? 0 : root.path("v").asInt();
+            int version = root == null ? 0 : root.path("v").asInt(0);
             if (version > LedgerRecordFactory.VERSION) {
                 throw LedgerDivergenceException.newerFormat(leaf.index());
             }
             if (root == null
                     || version != LedgerRecordFactory.VERSION
-                    || !root.path("kind").isTextual()) {
+                    || !root.path("kind").isString()) {
                 throw new IOException("it is not a record of version " + LedgerRecordFactory.VERSION);
             }
-            String kind = root.path("kind").asText();
+            String kind = root.path("kind").asString("");
             if (kind.equals("schema") || kind.equals("genesis")) {
                 requireSupportedSchema(leaf, root);
             }
             return kind;
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw LedgerDivergenceException.unreadable(leaf.index(), e);
         }
     }
@@ -107,10 +108,10 @@ final class LeafImageDecoder {
     static List<String> readUpgradedModules(Leaf leaf) {
         try {
             JsonNode root = JSON.readTree(leaf.publicPart());
-            return root.path("kind").asText().equals("schema")
-                    ? root.findValues("module").stream().map(JsonNode::asText).toList()
+            return root.path("kind").asString("").equals("schema")
+                    ? root.findValues("module").stream().map(JsonNode::asString).toList()
                     : List.of();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw LedgerDivergenceException.unreadable(leaf.index(), e);
         }
     }
@@ -123,20 +124,20 @@ final class LeafImageDecoder {
                 changes.add(transition);
             } else if (transition.has("modules")) {
                 transition.get("modules").forEach(changes::add);
-            } else if (transition.path("type").asText().equals("schema-created")) {
+            } else if (transition.path("type").asString("").equals("schema-created")) {
                 modules.addAll(ActiveSchemaVersion.UNRECORDED_FEATURES);
             }
         }
-        changes.forEach(change -> modules.add(change.path("module").asText()));
+        changes.forEach(change -> modules.add(change.path("module").asString("")));
         try {
             ActiveSchemaVersion.requireListed(modules);
         } catch (StartupException missing) {
             throw LedgerDivergenceException.missingFeature(leaf.index(), missing);
         }
         for (JsonNode change : changes) {
-            String module = change.path("module").asText();
-            int version = change.path("to").asInt();
-            if (!SchemaVersions.of(module).supports(version, change.path("hash").asText())) {
+            String module = change.path("module").asString("");
+            int version = change.path("to").asInt(0);
+            if (!SchemaVersions.of(module).supports(version, change.path("hash").asString(""))) {
                 throw LedgerDivergenceException.unknownSchema(leaf.index(), module, version);
             }
         }

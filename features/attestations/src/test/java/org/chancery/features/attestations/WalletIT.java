@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.CDPSession;
@@ -23,6 +21,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -31,7 +30,7 @@ import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RouteCheck;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.account.AccountStore;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.Engine;
@@ -48,6 +47,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Uses the wallet, the checker and a passkey in Chromium. */
 @Requires(Tool.CHROMIUM)
@@ -207,7 +208,7 @@ class WalletIT {
 
     /** Returns every run of eight bytes. */
     private static List<String> fragments(JsonNode presentation) {
-        byte[] proof = Base64.getUrlDecoder().decode(presentation.path("proof").asText());
+        byte[] proof = Base64.getUrlDecoder().decode(presentation.path("proof").asString());
         return IntStream.rangeClosed(0, proof.length - 8)
                 .mapToObj(at -> HexFormat.of().formatHex(proof, at, at + 8))
                 .toList();
@@ -240,10 +241,9 @@ class WalletIT {
         assertThat(check(checker, first)).containsText(Pattern.compile("Proven for 2026-11-23: over18"));
         String second = answer(card, checker);
 
-        assertThat(decode(first).fieldNames())
-                .toIterable()
+        assertThat(decode(first).propertyNames())
                 .containsExactlyInAnyOrder("header", "index", "name", "proof");
-        assertThat(decode(first).path("header").asText())
+        assertThat(decode(first).path("header").asString())
                 .as("is the same for every credential")
                 .isEqualTo(other.header());
         assertThat(fragments(decode(first))).isNotEmpty().doesNotContainAnyElementsOf(fragments(decode(second)));

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.chancery.audit.CaseProofPage;
-import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.web.LogKeyFile;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.document.DocumentService;

@@ -29,7 +29,6 @@ import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.conformance.AttestationConformance;
 import org.chancery.features.attestations.token.TrustedIssuer;
-import org.operaton.bpm.engine.task.Task;
 
 /** Connects credentials, signatures and endorsements to the engine. */
 public final class AttestationsModule

@@ -3,7 +3,6 @@ package org.chancery.features.exchange.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,14 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
-import org.chancery.cli.CliTerminal;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.features.exchange.cli.ExchangeCommand;
+import org.chancery.terminal.CliTerminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Imports an operation with the command, and uses the result as a connector. */
 class ImportedConnectorTest {
