@@ -42,7 +42,11 @@ record ExtractVerifier(ReceiptVerifier receipts) {
     private static final Pattern ENTRY_VALUE = Pattern.compile("([1-9][0-9]{0,17}) (active|closed) (\\S+)");
     private static final Pattern STATUS_VALUE = Pattern.compile("([A-Z_]+) (0|[1-9][0-9]{0,17}) (\\S+)");
 
-    private record Claim(String register, String key, Optional<String> document, @Nullable Object proof) {}
+    private record Claim(
+            String register,
+            String key,
+            Optional<String> document,
+            @Nullable Object proof) {}
 
     static boolean hasHeader(byte[] file) {
         return Arrays.equals(file, 0, Math.min(file.length, HEADER.length), HEADER, 0, HEADER.length);

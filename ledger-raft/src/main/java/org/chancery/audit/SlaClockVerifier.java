@@ -229,7 +229,10 @@ public final class SlaClockVerifier {
         if (justPaused) {
             justPaused = false;
             Pause pause = pauses.getLast();
-            Instant latest = days.end(pause.from(), Objects.requireNonNull(clockTerms.pauseReasons().get(pause.reason())), List.of());
+            Instant latest = days.end(
+                    pause.from(),
+                    Objects.requireNonNull(clockTerms.pauseReasons().get(pause.reason())),
+                    List.of());
             if (paused) {
                 checkDate(pause.until(), latest);
             }

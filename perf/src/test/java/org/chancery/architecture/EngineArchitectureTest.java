@@ -69,7 +69,8 @@ class EngineArchitectureTest extends ArchitectureRules {
             .resideInAPackage("org.chancery.engine.conformance..")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
-                            "java..", "org.jspecify..",
+                            "java..",
+                            "org.jspecify..",
                             "org.chancery.engine.conformance..",
                             "org.chancery.audit",
                             "org.chancery.engine.api.value",

@@ -24,7 +24,12 @@ class LedgerArchitectureTest extends ArchitectureRules {
             .resideInAPackage("org.chancery.ledger.verify..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "org.jspecify..", "javax.crypto..", "org.chancery.ledger.verify..", "org.chancery.ledger");
+            .resideInAnyPackage(
+                    "java..",
+                    "org.jspecify..",
+                    "javax.crypto..",
+                    "org.chancery.ledger.verify..",
+                    "org.chancery.ledger");
 
     static final ArchRule standaloneVerifierDependsOnlyOnJdk = classes()
             .that()
@@ -34,7 +39,8 @@ class LedgerArchitectureTest extends ArchitectureRules {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "java..", "org.jspecify..",
+                    "java..",
+                    "org.jspecify..",
                     "javax.xml.stream..",
                     "org.chancery.audit",
                     "org.chancery.audit.attestation..",
@@ -61,7 +67,8 @@ class LedgerArchitectureTest extends ArchitectureRules {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "java..", "org.jspecify..",
+                    "java..",
+                    "org.jspecify..",
                     "javax.crypto..",
                     "javax.security..",
                     "org.bouncycastle..",

@@ -68,12 +68,8 @@ class DataDirectoryModeTest {
         InitialAccountProvider demo = () -> DemoAccounts.accounts(encoder);
         assertThatThrownBy(new AccountBootstrap(serviceWith(List.of(real)), data, DataDirectoryMode.DEMO, demo)::start)
                 .hasMessageContaining("created without the demo profile");
-        assertThatThrownBy(
-                        new AccountBootstrap(
-                                serviceWith(demo.createAccounts()),
-                                data,
-                                DataDirectoryMode.PRODUCTION,
-                                demo)::start)
+        assertThatThrownBy(new AccountBootstrap(
+                        serviceWith(demo.createAccounts()), data, DataDirectoryMode.PRODUCTION, demo)::start)
                 .hasMessageContaining("created in demo mode");
     }
 

@@ -215,7 +215,7 @@ final class ApplicationFixture implements AutoCloseable {
     }
 
     private ObjectNode parse(long leaf) {
-            return (ObjectNode) JsonCodec.JSON.readTree(ledger().leaf(leaf).publicPart());
+        return (ObjectNode) JsonCodec.JSON.readTree(ledger().leaf(leaf).publicPart());
     }
 
     private InMemoryLedger ledger() {

@@ -131,7 +131,9 @@ class CaseValuesRestTest {
                 .extracting(task -> task.at("/variables/item/type").asString() + " "
                         + task.at("/variables/item/value").asString())
                 .containsExactlyInAnyOrder("Double 12345678901234567.89", "String 2027-01-31", "Json {\"a\":[1]}");
-        assertThat(tasks.at("/0/extensionProperties/withheldVariables").asString().split(","))
+        assertThat(tasks.at("/0/extensionProperties/withheldVariables")
+                        .asString()
+                        .split(","))
                 .contains("items")
                 .doesNotContain("item");
     }

@@ -195,7 +195,10 @@ abstract class DocumentErasureChecks extends AbstractCaseDocumentChecks {
         engine.tasks().complete(applicant, task, form);
 
         byte[] holders = JsonMapper.builderWithJackson2Defaults()
-.build().readTree(row).path("holders").binaryValue();
+                .build()
+                .readTree(row)
+                .path("holders")
+                .binaryValue();
         String ciphertext = new String(holders, StandardCharsets.ISO_8859_1); // starts with the subject ids
         assertThat(persons())
                 .filteredOn(person -> !before.contains(person))

@@ -52,8 +52,8 @@ import tools.jackson.databind.json.JsonMapper;
 @EachDatabase
 class ErasureServiceTest {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     @TempDir
     private static Path directory;

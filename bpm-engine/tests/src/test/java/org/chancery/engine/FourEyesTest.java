@@ -393,7 +393,7 @@ class FourEyesTest {
 
     private static JsonNode lastRecord() throws IOException {
         return JsonMapper.builderWithJackson2Defaults()
-.build()
+                .build()
                 .readTree(fixture.ledger.leaf(fixture.ledger.head().size() - 1).publicPart());
     }
 

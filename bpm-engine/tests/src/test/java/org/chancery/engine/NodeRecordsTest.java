@@ -123,8 +123,8 @@ class NodeRecordsTest {
             }
             Map<String, Set<String>> keys = new HashMap<>();
             for (Leaf leaf : node.ledger.leaves(before, node.ledger.head().size())) {
-                JsonNode record = JsonMapper.builderWithJackson2Defaults()
-.build().readTree(leaf.publicPart());
+                JsonNode record =
+                        JsonMapper.builderWithJackson2Defaults().build().readTree(leaf.publicPart());
                 if (record.has("actor")) {
                     keys.computeIfAbsent(record.get("case").asString(), name -> new HashSet<>())
                             .add(record.at("/actor/key").asString());

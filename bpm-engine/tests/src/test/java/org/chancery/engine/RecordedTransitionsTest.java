@@ -98,7 +98,8 @@ class RecordedTransitionsTest {
         action.run();
         assertThat(ledger.head().size()).isEqualTo(before + 1);
         return JsonMapper.builderWithJackson2Defaults()
-.build().readTree(ledger.leaf(before).publicPart());
+                .build()
+                .readTree(ledger.leaf(before).publicPart());
     }
 
     private static List<String> types(JsonNode record) {

@@ -71,8 +71,8 @@ class NavigationMenuTest {
 
     @Test
     void everyItemHasAnIconThatIsDrawn() throws IOException {
-        String icons =
-                Files.readString(Path.of("../twin-console/app/src/main/resources/META-INF/resources/console/icons.css"));
+        String icons = Files.readString(
+                Path.of("../twin-console/app/src/main/resources/META-INF/resources/console/icons.css"));
         assertThat(ITEMS)
                 .filteredOn(item -> !icons.contains("[data-icon='" + item.icon() + "']"))
                 .isEmpty();

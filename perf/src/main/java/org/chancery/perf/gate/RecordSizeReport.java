@@ -45,7 +45,8 @@ final class RecordSizeReport {
         String kind = json.path("kind").asString("");
         JsonNode first = firstElementTransition(json.path("transitions"));
         boolean transition = !NON_CASE_KINDS.contains(kind);
-        String label = first.path("type").asString("") + " " + first.path("element").asString("");
+        String label =
+                first.path("type").asString("") + " " + first.path("element").asString("");
         sizes.computeIfAbsent(transition ? label.strip() : "(" + kind + ")", name -> new ArrayList<>())
                 .add(size);
         if (transition) {

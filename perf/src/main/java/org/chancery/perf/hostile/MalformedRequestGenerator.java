@@ -126,7 +126,8 @@ final class MalformedRequestGenerator {
     private static void collectNames(JsonNode description, JsonNode node, List<String> names) {
         Stream.concat(
                         Stream.of(node),
-                        node.findValuesAsString("$ref").stream().map(reference -> description.at(reference.substring(1))))
+                        node.findValuesAsString("$ref").stream()
+                                .map(reference -> description.at(reference.substring(1))))
                 .forEach(part -> {
                     names.addAll(part.findValuesAsString("name"));
                     part.findValues("properties")

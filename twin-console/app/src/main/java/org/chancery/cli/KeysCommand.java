@@ -130,7 +130,8 @@ final class KeysCommand {
             terminal.print("keys.done.calendar", file.hash(), count, CalendarSignatures.REQUIRED_SIGNERS);
         } catch (InvalidCalendarException | UncheckedIOException e) {
             throw terminal.failure(
-                    "keys.no-calendar", e instanceof UncheckedIOException ? FailureFormatter.describe(e) : e.getMessage());
+                    "keys.no-calendar",
+                    e instanceof UncheckedIOException ? FailureFormatter.describe(e) : e.getMessage());
         }
     }
 

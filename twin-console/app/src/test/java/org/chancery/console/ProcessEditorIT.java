@@ -357,8 +357,8 @@ class ProcessEditorIT {
     @Test
     void modelIsSavedAsItWasOpenedButForWhatWasChanged() throws IOException {
         Map<String, String> models = new TreeMap<>();
-        for (String directory :
-                List.of("src/test/resources/modeler", "../../process-models", System.getProperty("chancery.miwg", ""))) {
+        for (String directory : List.of(
+                "src/test/resources/modeler", "../../process-models", System.getProperty("chancery.miwg", ""))) {
             models.putAll(directory.isEmpty() ? Map.of() : readModels(Path.of(directory)));
         }
         assertThat(models).containsKeys("foreign.bpmn", "est.bpmn");

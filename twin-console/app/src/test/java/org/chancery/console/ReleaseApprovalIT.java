@@ -268,8 +268,7 @@ class ReleaseApprovalIT {
     private static JsonNode fetchEffectiveVersion(String day) throws Exception {
         HttpResponse<String> response = send(request("api/services/est/in-force?at=" + day));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return JsonMapper.builderWithJackson2Defaults()
-.build().readTree(response.body());
+        return JsonMapper.builderWithJackson2Defaults().build().readTree(response.body());
     }
 
     @Test

@@ -24,8 +24,9 @@ public record CaseCertificate(String origin, long size, String root, CaseConform
 
     private static final int VERSION = 1;
     private static final CheckerFindingFormatter MESSAGES = new CheckerFindingFormatter(Locale.ENGLISH);
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-.build();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .build();
 
     public CaseCertificate {
         if (result.lastLeaf() >= size) {

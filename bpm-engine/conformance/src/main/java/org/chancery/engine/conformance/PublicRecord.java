@@ -42,8 +42,8 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, List<
             .build();
 
     /** Parses input that other tools might accept as a record. */
-    private static final ObjectMapper LENIENT = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper LENIENT =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     /** Excludes spaces, control characters and lone surrogates, which are altered in signed lists. */
     private static final Pattern CASE_NAME = Pattern.compile("(?U)\\p{Graph}{1,200}");

@@ -32,7 +32,7 @@ final class AccountRepository {
 
     private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
-.build();
+            .build();
     private static final Profile NO_PROFILE = Profile.unverified(Map.of());
     private static final int INDEX_BATCH_SIZE = 1_000;
 

@@ -247,11 +247,7 @@ public final class DefaultCaseCertificationService implements CaseCertificationS
     }
 
     private static Person toPerson(Actor actor, Role role) {
-        return new Person(
-                actor.personId(),
-                actor.organisation(),
-                role,
-                EngineTransaction.now());
+        return new Person(actor.personId(), actor.organisation(), role, EngineTransaction.now());
     }
 
     /** Applies a function to a visible case. A case hidden from the user is reported as not found. */

@@ -22,9 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class IdempotencyKey {
 
     private static final int MAX_KEY_LENGTH = 255;
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().configure(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, true)
-.build();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .configure(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, true)
+            .build();
 
     private final byte[] secret;
     private final byte[] submission;

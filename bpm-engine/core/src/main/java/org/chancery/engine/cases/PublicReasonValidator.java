@@ -66,7 +66,8 @@ public final class PublicReasonValidator {
     /** Returns the value and, for a JSON list of persons, each string in it. */
     private static List<String> texts(String value) {
         List<String> texts = new ArrayList<>(List.of(value));
-        parseArray(value).ifPresent(list -> list.forEach(entry -> entry.forEach(member -> texts.add(member.asString("")))));
+        parseArray(value)
+                .ifPresent(list -> list.forEach(entry -> entry.forEach(member -> texts.add(member.asString("")))));
         return texts;
     }
 

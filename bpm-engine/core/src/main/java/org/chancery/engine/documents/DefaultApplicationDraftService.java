@@ -26,9 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Stores application drafts in {@code CH_APPLICATION_DRAFT}. The service's key is encrypted with the values. */
 public final class DefaultApplicationDraftService implements ApplicationDraftService {
 
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-.build();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
 
     /** The key store remembers every erased key, so new drafts are limited more tightly than saves. */
     private static final int NEW_DRAFTS_PER_HOUR = 10;

@@ -13,10 +13,8 @@ import org.operaton.bpm.engine.impl.util.xml.Element;
 /** Deletes a task's drafts in the transaction that completes or cancels it, whatever the entry point. */
 public final class TaskDraftCleanupListener extends AbstractBpmnParseListener {
 
-    private final TaskListener deleteDrafts = task -> Jdbc.update(
-            CommandTransactionRunner.connection(),
-            "delete from CH_DRAFT where TASK_ID_ = ?",
-            task.getId());
+    private final TaskListener deleteDrafts = task ->
+            Jdbc.update(CommandTransactionRunner.connection(), "delete from CH_DRAFT where TASK_ID_ = ?", task.getId());
 
     @Override
     public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {

@@ -53,9 +53,9 @@ record TaskDraftStore(
     /** Bytes that count as one save for rate limiting. */
     static final int BYTES_PER_PERMIT = 4096;
 
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-.build();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
     private static final TypeReference<Map<String, byte[]>> CIPHERTEXT_MAP = new TypeReference<>() {};
 
     Optional<Draft> find(Actor actor, String taskId) {

@@ -37,8 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class InboxPreferenceStore {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
     private static final String FIELD_NAME = "filter";
     private static final int MAX_JSON_LENGTH = 4000;
 

@@ -32,8 +32,7 @@ public final class CaseArchive implements ProjectionReader {
 
     /** @param connection the current transaction's connection, or the projection's during a query of that transaction */
     public static CaseArchive of(Connection connection) {
-        return new CaseArchive(
-                isDatabase(connection) ? connection : CommandTransactionRunner.connection());
+        return new CaseArchive(isDatabase(connection) ? connection : CommandTransactionRunner.connection());
     }
 
     /** Returns whether this is a connection to the database, not to the projection. */

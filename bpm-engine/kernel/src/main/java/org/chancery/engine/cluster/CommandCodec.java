@@ -32,10 +32,10 @@ final class CommandCodec {
 
     private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE)) // a record is its components only
-            .disable(
-                    DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS, DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-.build();
+            .changeDefaultVisibility(
+                    visible -> visible.withIsGetterVisibility(Visibility.NONE)) // a record is its components only
+            .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS, DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+            .build();
 
     private static final String INSTANT = "$instant";
 

@@ -117,7 +117,7 @@ public final class StateHashExchange {
     }
 
     private byte[] encode() {
-            return JSON.writeValueAsBytes(new Message(members.self(), localStates.get()));
+        return JSON.writeValueAsBytes(new Message(members.self(), localStates.get()));
     }
 
     private static Message decode(byte[] text) {

@@ -26,7 +26,8 @@ final class FormDiffModel {
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(ModelXmlParser.MAX_DEPTH)
                             .build())
-                    .build()).configureForJackson2()
+                    .build())
+            .configureForJackson2()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
             .build();

@@ -56,8 +56,8 @@ public final class RestServerFixture implements AutoCloseable {
             Map.entry("twin-worker", new Actor("p-twin", "twin", Set.of(Role.CLERK), Set.of("twin-worker"))),
             Map.entry("lent", LENT));
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Tomcat tomcat = new Tomcat();

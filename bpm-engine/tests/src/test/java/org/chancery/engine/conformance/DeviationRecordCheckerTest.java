@@ -31,8 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Tests the rules for recording a deviation: two people, at least one of them an auditor, and one reason. */
 class DeviationRecordCheckerTest {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
     private static final String REASON = "The approval was given on paper; the file holds it.";
 
     private static List<byte[]> output;
@@ -183,7 +183,8 @@ class DeviationRecordCheckerTest {
         assertThat(JSON.readTree(certificate).get("verdict").asString()).isEqualTo("recorded");
         assertThat(JSON.readTree(certificate).at("/recorded/0/details/ground").asString())
                 .isEqualTo(REASON);
-        assertThat(JSON.readTree(certificate).at("/deviations/0/code").asString()).isEqualTo(deviation.code());
+        assertThat(JSON.readTree(certificate).at("/deviations/0/code").asString())
+                .isEqualTo(deviation.code());
     }
 
     /** Each invalid confirmation is itself a deviation and leaves the original one open. */

@@ -23,8 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Feeds an ended case and then its erasure records, one at a time, to a conformance checker. */
 abstract class ErasureCheckerFixture {
 
-    static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
     static final String CITIZEN = "key-of-a-citizen";
 
     static List<byte[]> caseRecords;

@@ -193,7 +193,9 @@ class InterventionCheckerTest {
                 .filter(at -> at.path("type").asString().equals(type)
                         && at.path("element").asString().equals(element))
                 .findFirst()
-                .orElseThrow().deepCopy().asObject();
+                .orElseThrow()
+                .deepCopy()
+                .asObject();
         return json.has("instance") ? json.put("instance", "forged") : json;
     }
 

@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Corrupts a log at random: about one entry in ten is altered or moved. */
 final class RandomLogCorrupter {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
     private static final int ONE_IN = 10;
 
     private RandomLogCorrupter() {}

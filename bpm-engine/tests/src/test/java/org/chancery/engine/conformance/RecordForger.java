@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Simulates a malicious leader by altering a case's records before they are checked. */
 final class RecordForger {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private final List<ObjectNode> records = new ArrayList<>();
     private final String founder;

@@ -103,7 +103,10 @@ class RecordOrderPropertyTest {
         StringBuilder text = new StringBuilder();
         for (byte[] record : records) {
             text.append(JsonMapper.builderWithJackson2Defaults()
-.build().readTree(record).get("transitions")).append('\n');
+                            .build()
+                            .readTree(record)
+                            .get("transitions"))
+                    .append('\n');
         }
         return text.toString();
     }

@@ -80,8 +80,7 @@ class ModelFilesDiffTest {
                         before, before.with(Map.of("p.bpmn", ModelDiffFixture.applyEdits(PROCESS, "amr", "tax"))))
                 .getFirst();
 
-        ObjectMapper json = JsonMapper.builderWithJackson2Defaults()
-.build();
+        ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
         Change stored = json.readValue(json.writeValueAsString(change), Change.class);
 
         assertThat(stored).isEqualTo(change);

@@ -34,8 +34,7 @@ class PersonListMatcherTest {
 
     private static SortedMap<Integer, String> match(SortedMap<Integer, Decrypted> stored, String... rows)
             throws Exception {
-        ObjectMapper json = JsonMapper.builderWithJackson2Defaults()
-.build();
+        ObjectMapper json = JsonMapper.builderWithJackson2Defaults().build();
         List<JsonNode> read = new ArrayList<>();
         for (String row : rows) {
             read.add(json.readTree(row));

@@ -59,8 +59,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class OperatonHistoryOracle implements AutoCloseable {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private final ProcessEngine node;
     private final HikariDataSource database = H2ConnectionPool.inMemory();

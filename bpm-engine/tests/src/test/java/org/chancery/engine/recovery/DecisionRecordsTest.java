@@ -78,7 +78,9 @@ class DecisionRecordsTest {
                 .startProcessInstanceByKey("p", Map.of("barred", barred, "open", true, "amount", 7));
         Leaf last = ledger.leaf(ledger.head().size() - 1);
         JsonNode transitions = JsonMapper.builderWithJackson2Defaults()
-.build().readTree(last.publicPart()).get("transitions");
+                .build()
+                .readTree(last.publicPart())
+                .get("transitions");
         return StreamSupport.stream(transitions.spliterator(), false)
                 .filter(transition -> transition.get("type").asString().equals("decision"))
                 .findFirst()

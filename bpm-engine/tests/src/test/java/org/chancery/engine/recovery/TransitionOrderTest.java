@@ -58,7 +58,7 @@ class TransitionOrderTest {
         node.configuration.getBeans().put("second", second);
         node.engine.getRuntimeService().startProcessInstanceByKey("p", Map.of("x", 1, "y", 2));
         return JsonMapper.builderWithJackson2Defaults()
-.build()
+                .build()
                 .readTree(ledger.leaf(ledger.head().size() - 1).publicPart())
                 .get("transitions");
     }

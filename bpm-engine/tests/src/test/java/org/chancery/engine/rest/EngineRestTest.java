@@ -227,7 +227,9 @@ class EngineRestTest {
         HttpResponse<String> response = call("admin", method, path, "{}");
         assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
         assertThat(json(response).path("reason").asString()).isEqualTo(reason);
-        assertThat(json(response).path("message").asString()).isNotEqualTo(reason).isNotBlank();
+        assertThat(json(response).path("message").asString())
+                .isNotEqualTo(reason)
+                .isNotBlank();
     }
 
     @ParameterizedTest

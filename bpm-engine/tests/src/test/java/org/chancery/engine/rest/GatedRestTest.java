@@ -67,7 +67,8 @@ class GatedRestTest {
                 .isEqualTo(204);
         assertThat(LEDGER.head().size()).isEqualTo(head + 1);
         JsonNode record = JsonMapper.builderWithJackson2Defaults()
-.build().readTree(LEDGER.leaf(head).publicPart());
+                .build()
+                .readTree(LEDGER.leaf(head).publicPart());
         assertThat(record.at("/actor/org").asString()).isEqualTo("amr");
         assertThat(record.at("/actor/key").asString()).isNotBlank();
         assertThat(record.at("/transitions/0/type").asString()).isEqualTo("claimed");
@@ -98,7 +99,7 @@ class GatedRestTest {
         assertThat(node.cases().view(FOUNDER, due).summary().status()).isEqualTo(Status.OPEN);
         assertThat(LEDGER.leaves(head, LEDGER.head().size()))
                 .allSatisfy(leaf -> assertThat(JsonMapper.builderWithJackson2Defaults()
-.build()
+                                .build()
                                 .readTree(leaf.publicPart())
                                 .path("kind")
                                 .asString())

@@ -36,8 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag(Suite.INTEROP)
 class OperatonRestCompatibilityTest {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
     private static final String ID = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}[+-]\\d{4}";
 

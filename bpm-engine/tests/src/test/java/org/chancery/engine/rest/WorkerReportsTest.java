@@ -114,7 +114,7 @@ class WorkerReportsTest {
     /** Returns the type, element and remaining retries of each transition in the newest record. */
     private List<String> lastTransitions() throws Exception {
         JsonNode record = JsonMapper.builderWithJackson2Defaults()
-.build()
+                .build()
                 .readTree(ledger.leaf(ledger.head().size() - 1).publicPart());
         assertThat(record.path("kind").asString()).isEqualTo("business");
         assertThat(record.at("/actor/org").asString()).isEqualTo("it");

@@ -50,8 +50,8 @@ record Lab(String service, Map<String, LabExercise> exercises) {
         if (!name.matches(TemplateProperties.CODE) || !lines.isArray()) {
             throw malformed();
         }
-        LabExercise exercise =
-                new LabExercise(lines.valueStream().map(node -> node.asString("")).collect(Collectors.joining("\n")));
+        LabExercise exercise = new LabExercise(
+                lines.valueStream().map(node -> node.asString("")).collect(Collectors.joining("\n")));
         exercise.findInvalidLine().ifPresent(line -> {
             throw new NotPermitted("lab.line", Map.of("name", name, "line", line));
         });

@@ -37,7 +37,7 @@ record ReleaseRepository(Connection connection, Ledger ledger) {
 
     private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
-.build();
+            .build();
 
     /**
      * @param due the effective time; empty until approval

@@ -28,7 +28,13 @@ final class DemoLoginPanel extends Section {
                         DemoAccounts.TOUR_COOKIE);
         Map<Boolean, List<DemoAccounts.DemoUser>> main = DemoAccounts.ALL.stream()
                 .collect(Collectors.partitioningBy(user -> MAIN_PERSONAS.contains(user.username())));
-        NativeDetails others = new NativeDetails(getTranslation("demo.more"), DemoPersonaForm.list(this, main.get(false)));
-        add(new H2(getTranslation("login.demo.title")), tour, DemoPersonaForm.list(this, main.get(true)), others, instructions);
+        NativeDetails others =
+                new NativeDetails(getTranslation("demo.more"), DemoPersonaForm.list(this, main.get(false)));
+        add(
+                new H2(getTranslation("login.demo.title")),
+                tour,
+                DemoPersonaForm.list(this, main.get(true)),
+                others,
+                instructions);
     }
 }

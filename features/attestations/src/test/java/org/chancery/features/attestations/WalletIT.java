@@ -240,8 +240,7 @@ class WalletIT {
         assertThat(check(checker, first)).containsText(Pattern.compile("Proven for 2026-11-23: over18"));
         String second = answer(card, checker);
 
-        assertThat(decode(first).propertyNames())
-                .containsExactlyInAnyOrder("header", "index", "name", "proof");
+        assertThat(decode(first).propertyNames()).containsExactlyInAnyOrder("header", "index", "name", "proof");
         assertThat(decode(first).path("header").asString())
                 .as("is the same for every credential")
                 .isEqualTo(other.header());

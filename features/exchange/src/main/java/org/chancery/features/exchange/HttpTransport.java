@@ -219,7 +219,10 @@ public final class HttpTransport {
         /** Returns an empty string if the reply has no token. */
         private static String readAccessToken(Reply reply) {
             try {
-                return JsonCodec.JSON.readTree(reply.body()).path("access_token").asString("");
+                return JsonCodec.JSON
+                        .readTree(reply.body())
+                        .path("access_token")
+                        .asString("");
             } catch (JacksonException malformed) {
                 return "";
             }
@@ -236,9 +239,7 @@ public final class HttpTransport {
                                 .header("Content-Type", "application/x-www-form-urlencoded")
                                 .POST(HttpRequest.BodyPublishers.ofString(form)),
                         timeout);
-                known = reply.status() == 200
-                        ? readAccessToken(reply)
-                        : "";
+                known = reply.status() == 200 ? readAccessToken(reply) : "";
                 if (known.isEmpty()) {
                     throw new AttemptFailedException("no access token, HTTP " + reply.status());
                 }

@@ -74,7 +74,9 @@ class RatingServiceTest {
         Map<Grade, Long> counted = new HashMap<>();
         for (String record : fixture.publicRecords().split("\n")) {
             for (JsonNode transition : JsonMapper.builderWithJackson2Defaults()
-.build().readTree(record).path("transitions")) {
+                    .build()
+                    .readTree(record)
+                    .path("transitions")) {
                 if (transition.path("type").asString().equals("rated")) {
                     counted.merge(Grade.valueOf(transition.get("grade").asString()), 1L, Long::sum);
                 }
@@ -148,7 +150,7 @@ class RatingServiceTest {
         List<CaseService.Step> trail = cases.auditTrail(AUDITOR, number);
         CaseService.View view = cases.view(AMR_LI, number);
         JsonNode application = JsonMapper.builderWithJackson2Defaults()
-.build()
+                .build()
                 .readTree(fixture.ledger.leaf(trail.getFirst().leaf()).publicPart());
         ((EngineNode) fixture.engine).runBackgroundTasks(); // records the pending state root
         long before = fixture.ledger.head().size();

@@ -107,7 +107,9 @@ class ServiceRatingScenarioIT {
         Map<Boolean, Long> inTime = new HashMap<>();
         for (String record : records.split("\n")) {
             for (JsonNode transition : JsonMapper.builderWithJackson2Defaults()
-.build().readTree(record).path("transitions")) {
+                    .build()
+                    .readTree(record)
+                    .path("transitions")) {
                 if (transition.path("type").asString().equals("rated")) {
                     grades.merge(Grade.valueOf(transition.get("grade").asString()), 1L, Long::sum);
                 } else if (transition.path("type").asString().equals("rating-settled")) {

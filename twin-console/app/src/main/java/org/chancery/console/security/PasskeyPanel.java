@@ -34,6 +34,7 @@ class PasskeyPanel extends Section {
 
     /** Loads the client-side script. */
     private final transient PasskeyService passkeys;
+
     private final transient PasswordReauthenticator reauthenticator;
     private final transient ErrorMessages errors;
     private final transient DateTimeFormats time;

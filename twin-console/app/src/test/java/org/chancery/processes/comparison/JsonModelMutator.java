@@ -26,8 +26,7 @@ final class JsonModelMutator implements ModelMutator {
     private final List<Member> members = new ArrayList<>();
 
     JsonModelMutator(String text, Random random) {
-        this.root = JsonMapper.builderWithJackson2Defaults()
-.build().readTree(text);
+        this.root = JsonMapper.builderWithJackson2Defaults().build().readTree(text);
         this.random = random;
         collect(root);
     }

@@ -41,8 +41,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 class BusinessRegistrationBundleTest {
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private final ServiceBundle bundle =
             ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock());
@@ -212,7 +212,9 @@ class BusinessRegistrationBundleTest {
             if (properties.path("privacy").asString().equals("personal")
                     && !component.path("readonly").asBoolean()) {
                 into.computeIfAbsent(properties.path("subject").asString("applicant"), k -> new TreeSet<>())
-                        .add(component.path("key").asString(component.path("path").asString()));
+                        .add(component
+                                .path("key")
+                                .asString(component.path("path").asString()));
             } else {
                 collectSubjects(component, into);
             }

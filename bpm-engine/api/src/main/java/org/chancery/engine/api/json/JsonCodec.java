@@ -20,9 +20,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JsonCodec {
 
     /** A mapper that reads decimals exactly, for callers that handle errors themselves. Never reconfigure it. */
-    public static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-.build();
+    public static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
 
     private JsonCodec() {}
 
@@ -67,7 +67,8 @@ public final class JsonCodec {
         try {
             return JSON.writeValueAsString(value);
         } catch (JacksonException e) {
-            throw new EngineException.Failed("cannot write " + Objects.requireNonNull(value).getClass().getSimpleName() + " as JSON", e);
+            throw new EngineException.Failed(
+                    "cannot write " + Objects.requireNonNull(value).getClass().getSimpleName() + " as JSON", e);
         }
     }
 

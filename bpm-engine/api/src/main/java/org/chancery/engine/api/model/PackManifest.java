@@ -21,8 +21,9 @@ public record PackManifest(String process, List<String> modules, List<String> se
 
     public static final String FILE = "pack.json";
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-.build();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
     private static final int MAX_LENGTH = 4_000;
     private static final Set<String> MEMBERS = Set.of("process", "modules", "services");
 

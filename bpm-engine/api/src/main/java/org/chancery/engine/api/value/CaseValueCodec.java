@@ -28,7 +28,7 @@ public final class CaseValueCodec {
 
     private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-.build();
+            .build();
 
     private CaseValueCodec() {}
 

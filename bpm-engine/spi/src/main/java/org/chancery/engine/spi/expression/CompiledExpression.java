@@ -30,7 +30,8 @@ public interface CompiledExpression {
     Set<String> requiredNames();
 
     /** Evaluates the expression within the budget of one evaluation. */
-    @Nullable Object evaluate(Function<String, @Nullable Object> variables, ZoneId zone);
+    @Nullable
+    Object evaluate(Function<String, @Nullable Object> variables, ZoneId zone);
 
     /**
      * @param variables returns a case value, or null if the variable is not set; its exceptions propagate
@@ -38,5 +39,6 @@ public interface CompiledExpression {
      * @param meter receives the units spent, even if the evaluation fails
      * @return a case value
      */
-    @Nullable Object evaluate(Function<String, @Nullable Object> variables, ZoneId zone, LongConsumer meter);
+    @Nullable
+    Object evaluate(Function<String, @Nullable Object> variables, ZoneId zone, LongConsumer meter);
 }

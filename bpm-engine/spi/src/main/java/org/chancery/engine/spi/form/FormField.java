@@ -186,7 +186,8 @@ public record FormField(
     public @Nullable Object parseStored(String text) {
         Object value = CaseValues.parse(kind.valueKind(), text);
         return kind == Kind.LIST
-                ? ((List<?>) Objects.requireNonNull(value)).stream().map(row -> parseRow((Map<?, ?>) row)).toList()
+                ? ((List<?>) Objects.requireNonNull(value))
+                        .stream().map(row -> parseRow((Map<?, ?>) row)).toList()
                 : value;
     }
 

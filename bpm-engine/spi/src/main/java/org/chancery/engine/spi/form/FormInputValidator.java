@@ -55,9 +55,9 @@ public final class FormInputValidator {
     /** Maximum number of unknown fields reported by name. The rest are counted. */
     private static final int MAX_UNKNOWN = 20;
 
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-.build();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
 
     /** An address as in HTML (section 4.10.5.1.5), and an international number (E.164). */
     private static final Map<String, Pattern> FORMATS = Map.of(

@@ -46,7 +46,8 @@ public record FormSchema(String id, List<FormField> fields) {
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
                             .build())
-                    .build()).configureForJackson2()
+                    .build())
+            .configureForJackson2()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
     private static final Set<String> STATIC =

@@ -48,10 +48,12 @@ public interface ServiceTaskContext extends ServiceTaskHandler.Context {
     boolean isPublicFact(String name);
 
     /** Returns a variable or field that is not personal, as an expression reads it; {@code null} if it is empty. */
-    @Nullable Object read(String name);
+    @Nullable
+    Object read(String name);
 
     /** Reads any variable or field. The result is a {@link PersonalValue} if it is personal. */
-    @Nullable Object readProtected(String name);
+    @Nullable
+    Object readProtected(String name);
 
     /** Reads any variable or field. A value that belongs to nobody yet is assigned to the applicant. */
     PersonalValue readPersonal(String name);

@@ -23,8 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public class ParsedRecord {
 
-    private static final ObjectMapper VALUES = JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_LONG_FOR_INTS)
-.build();
+    private static final ObjectMapper VALUES = JsonMapper.builderWithJackson2Defaults()
+            .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+            .build();
 
     /** The member that holds the transitions of an oversized record: zlib (RFC 1950) in base64url. */
     public static final String DEFLATED = "transitionsDeflated";

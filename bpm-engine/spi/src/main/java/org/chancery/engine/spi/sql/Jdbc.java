@@ -54,7 +54,8 @@ public final class Jdbc {
     }
 
     /** Returns the first row of the result, if any. */
-    public static <T> Optional<T> first(Connection connection, String sql, RowReader<T> row, @Nullable Object... values) {
+    public static <T> Optional<T> first(
+            Connection connection, String sql, RowReader<T> row, @Nullable Object... values) {
         return query(connection, sql, row, values).stream().findFirst();
     }
 
@@ -93,7 +94,8 @@ public final class Jdbc {
     }
 
     /** Binds the values, for callers that translate SQL errors themselves. */
-    public static PreparedStatement prepare(Connection connection, String sql, @Nullable Object... values) throws SQLException {
+    public static PreparedStatement prepare(Connection connection, String sql, @Nullable Object... values)
+            throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
         try {
             for (int i = 0; i < values.length; i++) {

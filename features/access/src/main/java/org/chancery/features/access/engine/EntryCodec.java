@@ -13,7 +13,7 @@ final class EntryCodec {
 
     private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
             .disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
-.build();
+            .build();
 
     private EntryCodec() {}
 

@@ -133,8 +133,10 @@ public final class Camt053Codec {
         return message.toBytes();
     }
 
-    private static void writeBalance(MessageWriter statement, String type, BigDecimal amount, String currency, LocalDate day) {
-        statement.append("Bal")
+    private static void writeBalance(
+            MessageWriter statement, String type, BigDecimal amount, String currency, LocalDate day) {
+        statement
+                .append("Bal")
                 .text("Tp/CdOrPrtry/Cd", type)
                 .amount("Amt", amount.abs(), currency)
                 .text("CdtDbtInd", toSign(amount))
@@ -142,7 +144,8 @@ public final class Camt053Codec {
     }
 
     private static void writeEntry(MessageWriter statement, BankStatement.Entry entry, String currency) {
-        MessageWriter detail = statement.append("Ntry")
+        MessageWriter detail = statement
+                .append("Ntry")
                 .amount("Amt", entry.amount().abs(), currency)
                 .text("CdtDbtInd", toSign(entry.amount()))
                 .text("Sts/Cd", "BOOK")
@@ -154,7 +157,11 @@ public final class Camt053Codec {
         if (debit && !entry.references().isEmpty()) {
             detail.text("Refs/EndToEndId", entry.references().getLast());
         }
-        entry.debtor().ifPresent(debtor -> detail.append("RltdPties").text("Dbtr/Pty/Nm", debtor.name()).append("DbtrAcct").accountId(debtor.number()));
+        entry.debtor()
+                .ifPresent(debtor -> detail.append("RltdPties")
+                        .text("Dbtr/Pty/Nm", debtor.name())
+                        .append("DbtrAcct")
+                        .accountId(debtor.number()));
         if (!debit && !entry.references().isEmpty()) {
             detail.text("RmtInf/Ustrd", entry.references().getLast());
         }

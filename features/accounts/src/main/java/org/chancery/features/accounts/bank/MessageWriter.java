@@ -36,7 +36,9 @@ record MessageWriter(Element element) {
      */
     static MessageWriter create(String identifier, String root) {
         try {
-            Document document = DocumentBuilderFactory.newDefaultNSInstance().newDocumentBuilder().newDocument();
+            Document document = DocumentBuilderFactory.newDefaultNSInstance()
+                    .newDocumentBuilder()
+                    .newDocument();
             document.setXmlStandalone(true); // omits the attribute from the declaration
             document.appendChild(document.createElementNS("urn:iso:std:iso:20022:tech:xsd:" + identifier, "Document"));
             return new MessageWriter(document.getDocumentElement()).append(root);
@@ -55,7 +57,8 @@ record MessageWriter(Element element) {
     }
 
     MessageWriter append(String namespace, String name) {
-        return new MessageWriter((Element) element.appendChild(element.getOwnerDocument().createElementNS(namespace, name)));
+        return new MessageWriter(
+                (Element) element.appendChild(element.getOwnerDocument().createElementNS(namespace, name)));
     }
 
     /** Appends an element with a text. Like the following methods, it returns this element. */

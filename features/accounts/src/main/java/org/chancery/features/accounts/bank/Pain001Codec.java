@@ -37,7 +37,10 @@ public final class Pain001Codec {
             transfer.text("RmtInf/Ustrd", order.purpose());
         }
         String proof = Base64.getEncoder().encodeToString(order.proof().getBytes(StandardCharsets.UTF_8));
-        transfer.append("SplmtryData/Envlp").append(NAMESPACE, "FinalityProof").element().setTextContent(order.salt() + "." + proof);
+        transfer.append("SplmtryData/Envlp")
+                .append(NAMESPACE, "FinalityProof")
+                .element()
+                .setTextContent(order.salt() + "." + proof);
         return message.toBytes();
     }
 

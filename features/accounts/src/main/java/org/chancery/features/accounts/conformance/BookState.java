@@ -45,7 +45,8 @@ final class BookState {
         BigDecimal toMinorUnits(BigDecimal amount) {
             return amount.movePointRight(Math.max(
                     0,
-                    Currency.getInstance(declaration.path("currency").asString("")).getDefaultFractionDigits()));
+                    Currency.getInstance(declaration.path("currency").asString(""))
+                            .getDefaultFractionDigits()));
         }
     }
 

@@ -60,8 +60,8 @@ public final class BookParser {
 
     private static BankParty parseBankAccount(DeclarationNode account) {
         JsonNode json = account.allowOnly("name number").json();
-        BankParty party =
-                new BankParty(json.path("name").asString(""), json.path("number").asString(""));
+        BankParty party = new BankParty(
+                json.path("name").asString(""), json.path("number").asString(""));
         account.require(party.isValid(), account.name());
         return party;
     }

@@ -66,7 +66,10 @@ public record BookRepository(Connection connection) {
     }
 
     String definitionId(Declared declared) {
-        return EngineTransaction.of(connection).findVersions(declared.owner()).getFirst().definitionId();
+        return EngineTransaction.of(connection)
+                .findVersions(declared.owner())
+                .getFirst()
+                .definitionId();
     }
 
     /** Returns whether anything was posted, reserved, frozen or requested in the book. */

@@ -101,8 +101,8 @@ public record CredentialVerifier(Function<String, Optional<TrustedIssuer>> issue
                 && uri.matches("[\\w:/.~-]{1,250}")
                 && !uri.contains("..")
                 && reference.path("idx").isInt());
-        StatusList list =
-                statuses.find(issuer, uri, reference.get("idx").asInt(0)).orElseThrow(Refusal.STATUS_UNKNOWN::exception);
+        StatusList list = statuses.find(issuer, uri, reference.get("idx").asInt(0))
+                .orElseThrow(Refusal.STATUS_UNKNOWN::exception);
         list.findProblem(reference.get("idx").asInt(0)).ifPresent(problem -> {
             throw problem.exception();
         });

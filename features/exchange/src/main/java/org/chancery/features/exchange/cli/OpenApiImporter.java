@@ -38,9 +38,12 @@ final class OpenApiImporter {
 
     OpenApiImporter(String description) {
         try {
-            api = description.stripLeading().startsWith("{") ? JsonCodec.JSON.readTree(description) : JsonCodec.JSON.valueToTree(Yaml.mapper().readValue(description, Object.class));
+            api = description.stripLeading().startsWith("{")
+                    ? JsonCodec.JSON.readTree(description)
+                    : JsonCodec.JSON.valueToTree(Yaml.mapper().readValue(description, Object.class));
         } catch (JacksonException | IOException malformed) {
- throw new CommandFailedException("The file is neither JSON nor YAML: " + malformed.getMessage().lines().findFirst().orElse(""));
+            throw new CommandFailedException("The file is neither JSON nor YAML: "
+                    + malformed.getMessage().lines().findFirst().orElse(""));
         }
         if (!api.path("openapi").asString("").startsWith("3.")) {
             throw new CommandFailedException("The file is not an OpenAPI 3 description. Convert an older one first.");
@@ -237,7 +240,8 @@ final class OpenApiImporter {
     private static String typeOf(JsonNode schema) {
         JsonNode type = schema.path("type");
         List<String> types = (type.isArray() ? type.valueStream() : Stream.of(type))
-                .map(node -> node.asString(node.isNull() ? "null" : "")).filter(name -> !name.equals("null"))
+                .map(node -> node.asString(node.isNull() ? "null" : ""))
+                .filter(name -> !name.equals("null"))
                 .toList();
         return types.size() == 1 ? types.getFirst() : "";
     }

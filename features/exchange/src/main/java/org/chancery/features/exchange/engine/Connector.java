@@ -196,8 +196,8 @@ record Connector(
                 }
                 parent.set(names[names.length - 1], value);
                 (value.isArray() ? value.valueStream() : Stream.of(value))
-                        .forEach(item -> query.add(
-                                HttpTransport.encode(members.get(key)) + "=" + HttpTransport.encode(item.asString(""))));
+                        .forEach(item -> query.add(HttpTransport.encode(members.get(key)) + "="
+                                + HttpTransport.encode(item.asString(""))));
             }
         });
         return method.matches("GET|DELETE")

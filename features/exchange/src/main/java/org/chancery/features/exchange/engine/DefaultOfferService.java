@@ -225,7 +225,10 @@ record DefaultOfferService(ModuleContext context) implements OfferService {
         Set<String> allowed = new HashSet<>(granted.get());
         allowed.remove(read.key());
         Set<String> wanted = body.has("fields")
-                ? body.get("fields").valueStream().map(node -> node.asString("")).collect(Collectors.toSet())
+                ? body.get("fields")
+                        .valueStream()
+                        .map(node -> node.asString(""))
+                        .collect(Collectors.toSet())
                 : allowed;
         if (wanted.isEmpty() || !allowed.containsAll(wanted)) {
             return Optional.of(Answer.REFUSED);

@@ -61,8 +61,8 @@ record ExchangePackValidator(Connection connection, DeploymentExtension.Pack pac
         checkFields(connector.response());
         for (JsonNode mock : connector.mocks()) {
             mock.path("when")
-                    .propertyNames().forEach(
-                            key -> require(connector.request().field(key).isPresent(), "exchange.field", key));
+                    .propertyNames()
+                    .forEach(key -> require(connector.request().field(key).isPresent(), "exchange.field", key));
             try {
                 if (mock.has("response")) {
                     connector.readResponse(mock.get("response"), new FormInputValidator(pack.fieldChecks()));

@@ -183,8 +183,11 @@ final class MonitorRunner implements AutoCloseable {
 
     private void report(MonitorRepository repository, AlertWriter.Batch batch, List<MonitorEvaluator.Match> matches) {
         for (MonitorEvaluator.Match match : matches) {
-            String json = JsonCodec.write(
-                    toEvidence(match, EngineTransaction.of(repository.connection()).findVersions(match.monitor().process()).getFirst()));
+            String json = JsonCodec.write(toEvidence(
+                    match,
+                    EngineTransaction.of(repository.connection())
+                            .findVersions(match.monitor().process())
+                            .getFirst()));
             batch.report(match.monitor().audience(), toBreach(match, json)).ifPresent(alert -> {
                 repository.insertEvidence(alert, json);
                 if (match.row().opensCase()) {

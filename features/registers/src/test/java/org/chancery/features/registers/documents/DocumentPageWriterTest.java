@@ -40,8 +40,8 @@ class DocumentPageWriterTest {
                 new DocumentWording(document, Map.of(), messages, MessageBundles.ENGLISH));
 
         try (var context = new AnnotationConfigApplicationContext(DefaultSettings.class, SerialPdfTypesetter.class);
-                PDDocument pdf =
-                        Loader.loadPDF(context.getBean(SerialPdfTypesetter.class).render(writer.write(URL)))) {
+                PDDocument pdf = Loader.loadPDF(
+                        context.getBean(SerialPdfTypesetter.class).render(writer.write(URL)))) {
             assertThat(pdf.getNumberOfPages()).isGreaterThan(1);
             assertThat(QrCodeScanner.scanFirstPage(pdf)).isEqualTo(URL);
         }

@@ -38,8 +38,8 @@ public record AlertEvidence(
 
     public static final String COLLECTION = "evidence";
 
-    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
-.build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     /** The decision version that was active, and the outputs of the matching row by name. */
     public record DecisionRef(String decision, int version, String sha256, String row, Map<String, Object> outputs) {}
@@ -87,22 +87,22 @@ public record AlertEvidence(
         if (!Sha256.base64Url(text).equals(hash)) {
             throw new HashMismatchException(hash);
         }
-            JsonNode all = JSON.readTree(text);
-            return new AlertEvidence(
-                    all.path("rule").asString(""),
-                    all.path("subject").asString(""),
-                    Instant.parse(all.path("at").asString("")),
-                    JSON.treeToValue(all.path("table"), DecisionRef.class),
-                    elements(all.path("readings")).stream()
-                            .map(AlertEvidence::parseSeries)
-                            .toList(),
-                    elements(all.path("neighbours")).stream()
-                            .map(AlertEvidence::parseSeries)
-                            .toList(),
-                    elements(all.path("faults")).stream()
-                            .map(AlertEvidence::parseFault)
-                            .toList(),
-                    JSON.convertValue(all.path("touched"), new TypeReference<>() {}));
+        JsonNode all = JSON.readTree(text);
+        return new AlertEvidence(
+                all.path("rule").asString(""),
+                all.path("subject").asString(""),
+                Instant.parse(all.path("at").asString("")),
+                JSON.treeToValue(all.path("table"), DecisionRef.class),
+                elements(all.path("readings")).stream()
+                        .map(AlertEvidence::parseSeries)
+                        .toList(),
+                elements(all.path("neighbours")).stream()
+                        .map(AlertEvidence::parseSeries)
+                        .toList(),
+                elements(all.path("faults")).stream()
+                        .map(AlertEvidence::parseFault)
+                        .toList(),
+                JSON.convertValue(all.path("touched"), new TypeReference<>() {}));
     }
 
     /** Returns the event that stores this evidence under its hash. */

@@ -70,7 +70,8 @@ final class DeclarationParser {
         String visibility = rules.path("visibility").asString("closed");
         require(visibility.matches("open|closed|personal"), "declaration.rule", "visibility");
         if (visibility.equals("personal")) {
-            rules.propertyNames().forEach(name -> require(
+            rules.propertyNames()
+                    .forEach(name -> require(
                             name.matches("key|visibility|custodian|readers|subjectAccess"),
                             "declaration.personal-rule",
                             name));

@@ -75,7 +75,10 @@ record DeclarationRepository(Connection connection) {
 
     /** Returns the latest version of the owning service, which has the register's texts. */
     String definitionId(Declared declared) {
-        return EngineTransaction.of(connection).findVersions(declared.owner()).getFirst().definitionId();
+        return EngineTransaction.of(connection)
+                .findVersions(declared.owner())
+                .getFirst()
+                .definitionId();
     }
 
     void save(Declared declared) {

@@ -66,8 +66,8 @@ public record DefaultProcessMiningService(
 
     /** Returns the definition ids by model hash. Versions share a hash if only a form or a text changed. */
     private Map<String, List<String>> definitions(String service) {
-        return transactions
-                .run(connection -> EngineTransaction.of(connection).findVersions(service)).stream().map(EngineTransaction.ProcessVersion::definitionId)
+        return transactions.run(connection -> EngineTransaction.of(connection).findVersions(service)).stream()
+                .map(EngineTransaction.ProcessVersion::definitionId)
                 .collect(Collectors.groupingBy(models::modelHash));
     }
 

@@ -29,8 +29,10 @@ public final class DefaultStatisticsService implements StatisticsService {
     @Override
     public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
         StatisticsScope scope = transactions.run(connection -> StatisticsScope.of(connection, actor));
-        var versions = transactions.run(connection -> EngineTransaction.of(connection).findVersions(process));
-        return StatisticsMerger.mergeSteps(versions.stream().map(EngineTransaction.ProcessVersion::definitionId)
+        var versions =
+                transactions.run(connection -> EngineTransaction.of(connection).findVersions(process));
+        return StatisticsMerger.mergeSteps(versions.stream()
+                .map(EngineTransaction.ProcessVersion::definitionId)
                 .filter(definition -> models.modelHash(definition).equals(sha256))
                 .flatMap(definition -> steps(scope, definition, ended)));
     }

@@ -41,13 +41,9 @@ final class StepStatisticsQuery {
         this.definition = definition;
         this.scope = scope;
         CaseHistoryReader history = EngineTransaction.of(connection).history();
-        tokens = countByElement(
-                connection, "r.ACT_ID_", history.tokensSql());
+        tokens = countByElement(connection, "r.ACT_ID_", history.tokensSql());
         overdue = countOverdue(connection, steps, now);
-        incidents = countByElement(
-                connection,
-                "i.ACTIVITY_ID_",
-                history.incidentsSql());
+        incidents = countByElement(connection, "i.ACTIVITY_ID_", history.incidentsSql());
     }
 
     private Map<String, Long> countOverdue(Connection connection, List<ModelStep> steps, Instant now) {
