@@ -69,7 +69,7 @@ class EngineArchitectureTest extends ArchitectureRules {
             .resideInAPackage("org.chancery.engine.conformance..")
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
-                            "java..",
+                            "java..", "org.jspecify..",
                             "org.chancery.engine.conformance..",
                             "org.chancery.audit",
                             "org.chancery.engine.api.value",
@@ -81,7 +81,7 @@ class EngineArchitectureTest extends ArchitectureRules {
                             "org.chancery.engine.expression",
                             "javax.xml..",
                             "com.cronutils..",
-                            "com.fasterxml.jackson..")
+                            "tools.jackson..")
                     .or(type(EngineException.class))
                     .or(type(SchemaLocationGuard.class))
                     .or(type(AnchorVerifier.class)));

@@ -1,8 +1,5 @@
 package org.chancery.engine.spi.form;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.re2j.Pattern;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
@@ -24,6 +21,11 @@ import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.ValueKind;
 import org.chancery.engine.spi.expression.CompiledExpression;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Validates input against a form and returns typed values. All problems are reported at once, in form order.
@@ -54,7 +56,8 @@ public final class FormInputValidator {
     private static final int MAX_UNKNOWN = 20;
 
     private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+            JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+.build();
 
     /** An address as in HTML (section 4.10.5.1.5), and an international number (E.164). */
     private static final Map<String, Pattern> FORMATS = Map.of(
@@ -104,19 +107,19 @@ public final class FormInputValidator {
     }
 
     /** Validates one field on its own, as if it were shown. Returns {@code null} for an empty value. */
-    public Object validateValue(FormField field, Object raw) {
+    public @Nullable Object validateValue(FormField field, @Nullable Object raw) {
         List<Problem> problems = new ArrayList<>();
         if (field.limits().required() && (isEmpty(raw) || isUnticked(field, raw))) {
             throw new InvalidInput(field.key(), "field.required", Map.of());
         }
-        return isEmpty(raw)
+        return raw == null || isEmpty(raw)
                 ? null
                 : convert(field, field.key(), raw, new ShownValues(Map.of(), new AtomicLong()), problems)
                         .orElseThrow(() -> new InvalidInput(problems));
     }
 
     /** Converts a stored value to the type that form-js expects. Personal values are stored as text. */
-    public static Object toFormValue(FormField field, Object storedValue) {
+    public static @Nullable Object toFormValue(FormField field, @Nullable Object storedValue) {
         if (field.kind() == FormField.Kind.BOOLEAN && storedValue instanceof String text) {
             return Boolean.valueOf(text);
         }
@@ -126,7 +129,7 @@ public final class FormInputValidator {
         }
         try {
             return JSON.readValue(text, List.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("the list '" + field.key() + "' is not stored as valid JSON", e);
         }
     }
@@ -145,7 +148,7 @@ public final class FormInputValidator {
             String name = prefix + field.key();
             boolean hidden = shown.hides(field);
             boolean required = !hidden && isRequired(field, entered);
-            if (!hidden && !isEmpty(raw) && !(required && isUnticked(field, raw))) {
+            if (!hidden && raw != null && !isEmpty(raw) && !(required && isUnticked(field, raw))) {
                 convert(field, name, raw, shown, problems).ifPresent(value -> values.put(field.key(), value));
             } else if (required) {
                 problems.add(problem(name, "field.required"));
@@ -158,7 +161,7 @@ public final class FormInputValidator {
     }
 
     /** Returns a value as form-js holds it, since its conditions must give the same answer here. */
-    private static Object toConditionValue(FormField field, Object raw) {
+    private static @Nullable Object toConditionValue(FormField field, @Nullable Object raw) {
         return raw != null
                 ? raw
                 : switch (field.kind()) {
@@ -169,14 +172,14 @@ public final class FormInputValidator {
     }
 
     /** What conditions read at one level of a form, and the work that they have done for the whole submission. */
-    private record ShownValues(Map<String, Object> values, AtomicLong spent) {
+    private record ShownValues(Map<String, @Nullable Object> values, AtomicLong spent) {
 
         ShownValues with(List<FormField> fields, Map<String, ?> entered) {
-            Map<String, Object> own = new HashMap<>();
+            Map<String, @Nullable Object> own = new HashMap<>();
             fields.stream()
                     .filter(field -> !field.readOnly())
                     .forEach(field -> own.put(field.key(), toConditionValue(field, entered.get(field.key()))));
-            Map<String, Object> all = new HashMap<>(values);
+            Map<String, @Nullable Object> all = new HashMap<>(values);
             all.putAll(own);
             all.put("this", own);
             return new ShownValues(all, spent);
@@ -208,14 +211,14 @@ public final class FormInputValidator {
     }
 
     /** Returns the value that clears a field submitted as empty. An absent field stays unchanged. */
-    private static Optional<Object> clearedValue(FormField field, Object raw) {
+    private static Optional<Object> clearedValue(FormField field, @Nullable Object raw) {
         if (!field.isPersonList()) {
             return Optional.of(CLEARED);
         }
         return raw instanceof List<?> ? Optional.of(List.of()) : Optional.empty();
     }
 
-    private static boolean isUnticked(FormField field, Object raw) {
+    private static boolean isUnticked(FormField field, @Nullable Object raw) {
         return field.kind() == FormField.Kind.BOOLEAN && Boolean.FALSE.equals(raw);
     }
 
@@ -321,7 +324,7 @@ public final class FormInputValidator {
             return reject(problems, new Problem(name, "field.decimals", Map.of("max", decimals.getAsInt())));
         }
         try {
-            return Optional.of(CaseValues.parse(ValueKind.NUMBER, number.toString()));
+            return Optional.ofNullable(CaseValues.parse(ValueKind.NUMBER, number.toString()));
         } catch (InvalidInput outOfRange) {
             return reject(problems, problem(name, "field.number"));
         }
@@ -340,7 +343,7 @@ public final class FormInputValidator {
 
     private static Optional<Object> convertTime(FormField field, String name, Object raw, List<Problem> problems) {
         try {
-            return Optional.of(CaseValues.parse(field.kind().valueKind(), String.valueOf(raw)));
+            return Optional.ofNullable(CaseValues.parse(field.kind().valueKind(), String.valueOf(raw)));
         } catch (InvalidInput e) {
             return reject(problems, problem(name, field.kind() == FormField.Kind.DATE ? "field.date" : "field.time"));
         }
@@ -393,7 +396,7 @@ public final class FormInputValidator {
                 .noneMatch(c -> c == 0 || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE));
     }
 
-    private static boolean isEmpty(Object raw) {
+    private static boolean isEmpty(@Nullable Object raw) {
         return raw == null
                 || (raw instanceof String text && text.isBlank())
                 || (raw instanceof List<?> list && list.isEmpty());

@@ -1,8 +1,5 @@
 package org.chancery.engine.spi.scenario;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.spi.form.FormField;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Parses and formats the values below a sentence.
@@ -26,7 +28,8 @@ import org.chancery.engine.spi.form.FormField;
  */
 public final class ScenarioValueCodec {
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+.build();
     private static final Pattern LINE = Pattern.compile("(\\S+) +(=|\\+=|\\+|:=)(?: +(.*))?", Pattern.DOTALL);
     private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\uFEFF]");
 
@@ -34,7 +37,7 @@ public final class ScenarioValueCodec {
     private static final Set<String> NOTHING = Set.of("nothing", "不填");
 
     /** A value that is exempt from type inference; may be {@code null}. */
-    private record JsonLiteral(Object value) {}
+    private record JsonLiteral(@Nullable Object value) {}
 
     private ScenarioValueCodec() {}
 
@@ -76,7 +79,7 @@ public final class ScenarioValueCodec {
     private static JsonLiteral parseJson(String json) {
         try {
             return new JsonLiteral(JSON.readValue(json, Object.class));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new ScenarioStepException("scenario.value");
         }
     }
@@ -116,7 +119,7 @@ public final class ScenarioValueCodec {
         return variables;
     }
 
-    private static Object inferType(Object value) {
+    private static @Nullable Object inferType(@Nullable Object value) {
         return switch (value) {
             case JsonLiteral literal -> literal.value();
             case String text when text.matches("true|false") -> Boolean.valueOf(text);

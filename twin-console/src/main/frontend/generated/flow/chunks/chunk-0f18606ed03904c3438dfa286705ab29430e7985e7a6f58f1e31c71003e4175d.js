@@ -1,0 +1,1 @@
+import 'Frontend/diagram/chancery-diagram.js';

@@ -1,0 +1,3 @@
+import 'Frontend/diagram/chancery-diagram.js';
+import '@vaadin/text-field/src/vaadin-text-field.js';
+import '@vaadin/tooltip/src/vaadin-tooltip.js';

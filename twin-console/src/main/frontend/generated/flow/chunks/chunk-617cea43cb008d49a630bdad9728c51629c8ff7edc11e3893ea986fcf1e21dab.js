@@ -1,0 +1,5 @@
+import 'Frontend/form/chancery-form.js';
+import 'Frontend/form/typed-input.js';
+import 'Frontend/diagram/chancery-diagram.js';
+import '@vaadin/text-field/src/vaadin-text-field.js';
+import '@vaadin/tooltip/src/vaadin-tooltip.js';

@@ -1,0 +1,2 @@
+import 'Frontend/form/chancery-form.js';
+import 'Frontend/form/typed-input.js';
