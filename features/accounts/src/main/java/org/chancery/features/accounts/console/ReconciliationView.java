@@ -16,6 +16,7 @@ import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,11 +60,13 @@ public class ReconciliationView extends AbstractBookView {
     ReconciliationView(BookContext context, UiChangeBroadcaster live) {
         super(context);
         addClassName("wide");
-        live.subscribe(this, () -> {
+        Runnable update = () -> {
             if (lists.isAttached()) {
                 refresh();
             }
-        });
+        };
+        live.subscribe(this, update);
+        live.poll(Duration.ofSeconds(5), this, update); // a problem with the bank is not a change in the ledger
     }
 
     @Override
