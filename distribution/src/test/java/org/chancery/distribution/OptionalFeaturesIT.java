@@ -60,6 +60,7 @@ class OptionalFeaturesIT {
     private void enableVotingLater(FeatureNodeProcess node, EngineConfig.Database database) throws Exception {
         node.launch("registers").awaitReady();
         node.registerCompany();
+        assertThat(directory.resolve("data/features.txt")).hasContent("registers");
         assertThat(node.showsElections()).isFalse();
         assertThat(processes(node)).contains("est").doesNotContain("e-voting", "evl");
         assertThat(node.loadedClasses())

@@ -40,7 +40,7 @@ final class BackupWriter {
 
     /** The top-level files to back up. An allow-list, because tokens and password files may lie beside them. */
     private static final String NODE_FILES =
-            "cluster|purpose|(node|city)\\.properties|group\\.renewals|log\\.keys|.+\\.(policy|vkey)"
+            "cluster|purpose|features\\.txt|(node|city)\\.properties|group\\.renewals|log\\.keys|.+\\.(policy|vkey)"
                     + "|log\\.(.+\\.)?(current|next)|node\\..+\\.p12(\\.password)?";
 
     private final LedgerNodeConfig config;
