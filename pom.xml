@@ -79,14 +79,16 @@
     <test.classes>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.classes>
     <!-- ./chancery test uses an in-memory directory if there is enough space. -->
     <test.folder>${java.io.tmpdir}</test.folder>
-    <!-- Test JVMs per module. The suite is designed for two cores. -->
-    <test.forks>2</test.forks>
+    <!-- Test JVMs per module. Two modules are tested at a time, and each JVM spends ten CPU seconds on warming up. -->
+    <test.forks>1</test.forks>
     <!-- Key derivation for temporary key stores took a quarter of the time of tests that start nodes. -->
     <test.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.keys>
     <!-- Which tests run, as a JUnit tag expression. This is the fast tier; the suite profiles below change it. -->
     <test.tags>!(browser | accessibility | postgres | cluster | faults | interop | benchmark)</test.tags>
     <!-- Which of bpm-engine's tests run a second time, on PostgreSQL. -->
     <test.postgres.tags>database-fast &amp; ${test.tags}</test.postgres.tags>
+    <!-- The features repeat tests on PostgreSQL only in the suites below, and otherwise start no JVM to look for any. -->
+    <test.postgres.skip>true</test.postgres.skip>
     <test.reports>${maven.multiModuleProjectDirectory}/target/test-reports/${project.artifactId}</test.reports>
     <test.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.access>
   </properties>
@@ -400,6 +402,8 @@
         </property>
       </activation>
       <properties>
+        <!-- The tests of slow suites often wait, so a second JVM pays. -->
+        <test.forks>2</test.forks>
         <test.tags>${suite}</test.tags>
         <test.postgres.tags>none() &amp; any()</test.postgres.tags>
       </properties>
@@ -415,6 +419,7 @@
       </activation>
       <properties>
         <test.postgres.tags>database</test.postgres.tags>
+        <test.postgres.skip>false</test.postgres.skip>
       </properties>
     </profile>
     <profile>
@@ -429,6 +434,7 @@
       <properties>
         <test.tags>!benchmark</test.tags>
         <test.postgres.tags>database</test.postgres.tags>
+        <test.postgres.skip>false</test.postgres.skip>
       </properties>
     </profile>
     <profile>

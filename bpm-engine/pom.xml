@@ -190,6 +190,7 @@
             </goals>
             <configuration>
               <includes>
+                <include>META-INF/services/org.chancery.testkit.EngineCounter</include>
                 <include>org/chancery/engine/*.class</include>
                 <include>org/chancery/engine/cases/*.class</include>
                 <include>org/chancery/engine/fixtures/*</include>

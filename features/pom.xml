@@ -106,6 +106,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <skip>${test.postgres.skip}</skip>
               <groups>${test.postgres.tags}</groups>
               <excludedGroups>h2-only</excludedGroups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

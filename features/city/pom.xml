@@ -12,7 +12,6 @@
   <description>The digital twin of the city, its screens and its services (ADR 0048).</description>
 
   <properties>
-    <test.forks>2</test.forks>
     <osmosis.version>0.49.2</osmosis.version>
   </properties>
 

@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.chancery.engine.gate.ProcessEngineCount;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;
@@ -98,7 +99,9 @@ final class NextVersionClassLoader extends URLClassLoader {
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         // H2 is shared and has one journaled file system per JVM; a second copy would replace it
-        boolean shared = name.equals(VersionedNode.class.getName()) || name.startsWith("org.chancery.engine.h2.");
+        boolean shared = name.equals(VersionedNode.class.getName())
+                || name.equals(ProcessEngineCount.class.getName())
+                || name.startsWith("org.chancery.engine.h2.");
         if (!name.startsWith("org.chancery.engine.") || shared) {
             return super.loadClass(name, resolve);
         }

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,34 +23,41 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Prints the end of a test run from Surefire's XML reports: the ten slowest classes, skipped tests with the tools they
- * need, failures, and totals. Needs only the JDK.
+ * Prints the end of a test run from Surefire's XML reports and the files of {@link TestCostListener}: the most
+ * expensive classes, skipped tests with the tools they need, failures, and totals. Needs only the JDK.
  */
 public final class TestSummary {
 
-    private static final int SLOWEST = 10;
+    private static final int CLASSES_SHOWN = 10;
     private static final int LOGS_SHOWN = 5;
     private static final int LOG_LINES = 25;
     private static final int LINE_WIDTH = 2_000; // enough for a page snapshot, since CI keeps no reports
 
     private record TestResult(String name, Optional<String> failure, Optional<String> skipReason) {}
 
-    private record ClassResult(String name, double seconds, List<TestResult> tests, Path output) {
+    private record ClassResult(String name, List<TestResult> tests, Path output) {
 
         boolean failed() {
             return tests.stream().anyMatch(test -> test.failure().isPresent());
         }
     }
 
-    private final List<ClassResult> classes = new ArrayList<>();
+    private record ClassCost(String name, long cpuMillis, long engines) {}
 
-    /** Reads every {@code TEST-*.xml} below the directory. A missing directory means that no test ran. */
-    TestSummary(Path reports) throws IOException {
+    private final List<ClassResult> classes = new ArrayList<>();
+    private final List<ClassCost> costs = new ArrayList<>();
+    private final long maxEngines;
+
+    /** Reads every report below the directory. A missing directory means that no test ran. */
+    TestSummary(Path reports, long maxEngines) throws IOException {
+        this.maxEngines = maxEngines;
         if (Files.isDirectory(reports)) {
             try (Stream<Path> files = Files.walk(reports)) {
                 for (Path file : files.sorted().toList()) {
                     if (file.getFileName().toString().matches("TEST-.*\\.xml")) {
                         classes.add(read(file));
+                    } else if (file.getFileName().toString().matches("cost-\\d+\\.txt")) {
+                        Files.readAllLines(file).forEach(line -> costs.add(readCost(line)));
                     }
                 }
             }
@@ -57,23 +65,34 @@ public final class TestSummary {
     }
 
     /**
-     * Exits with status 1 if a test failed or none was found.
+     * Exits with status 1 if a test failed, none was found, or the tests started too many engines.
      *
-     * @param args the directory of reports
+     * @param args the directory of reports, and optionally the number of engines that the tests may start
      */
     public static void main(String[] args) throws IOException {
-        TestSummary summary = new TestSummary(Path.of(args[0]));
+        long maxEngines = args.length > 1 ? Long.parseLong(args[1]) : Long.MAX_VALUE;
+        TestSummary summary = new TestSummary(Path.of(args[0]), maxEngines);
         summary.print(System.out);
         System.exit(summary.isSuccess() ? 0 : 1);
     }
 
     boolean isSuccess() {
-        return tests().findAny().isPresent() && classes.stream().noneMatch(ClassResult::failed);
+        return tests().findAny().isPresent()
+                && classes.stream().noneMatch(ClassResult::failed)
+                && engines() <= maxEngines;
+    }
+
+    private long engines() {
+        return costs.stream().mapToLong(ClassCost::engines).sum();
     }
 
     void print(PrintStream out) throws IOException {
         printFailureLogs(out);
-        printSlowest(out);
+        printCosts(out, "Most expensive classes, in CPU time:", ClassCost::cpuMillis);
+        if (engines() > maxEngines) {
+            printCosts(out, "Classes that start the most engines:", ClassCost::engines);
+            out.printf("The tests may start at most %d engines. Share one; see docs/TESTING.md.%n", maxEngines);
+        }
         printSkips(out);
         printFailures(out);
         long total = tests().count();
@@ -82,7 +101,8 @@ public final class TestSummary {
         if (total == 0) {
             out.println("No test ran.");
         }
-        out.printf(Locale.ROOT, "%n%d passed, %d failed, %d skipped%n", total - failed - skipped, failed, skipped);
+        out.printf(Locale.ROOT, "%n%d passed, %d failed, %d skipped", total - failed - skipped, failed, skipped);
+        out.println("; " + engines() + " engines started");
     }
 
     /** CI keeps only the console output, so it has to show what a failed class logged. */
@@ -99,14 +119,15 @@ public final class TestSummary {
         }
     }
 
-    private void printSlowest(PrintStream out) {
-        if (!classes.isEmpty()) {
-            out.printf("%nSlowest classes:%n");
+    private void printCosts(PrintStream out, String title, ToLongFunction<ClassCost> measure) {
+        if (!costs.isEmpty()) {
+            out.printf("%n%s%n", title);
         }
-        classes.stream()
-                .sorted(Comparator.comparingDouble(ClassResult::seconds).reversed())
-                .limit(SLOWEST)
-                .forEach(result -> out.printf(Locale.ROOT, "  %6.1f s  %s%n", result.seconds(), result.name()));
+        costs.stream()
+                .sorted(Comparator.comparingLong(measure).reversed())
+                .limit(CLASSES_SHOWN)
+                .forEach(cost -> out.printf(
+                        Locale.ROOT, "  %6.1f s %3d engines  %s%n", cost.cpuMillis() / 1e3, cost.engines(), cost.name()));
     }
 
     private void printSkips(PrintStream out) {
@@ -154,10 +175,18 @@ public final class TestSummary {
         }
         String output = report.getFileName().toString().replaceFirst("TEST-(.*)\\.xml", "$1-output.txt");
         return new ClassResult(
-                suite.getAttribute("name").replaceFirst("^org\\.chancery\\.", ""),
-                Double.parseDouble(suite.getAttribute("time").replace(",", "")),
+                shorten(suite.getAttribute("name")),
                 elements(suite, "testcase").map(TestSummary::readTest).toList(),
                 report.resolveSibling(output));
+    }
+
+    private static ClassCost readCost(String line) {
+        String[] fields = line.split(" ");
+        return new ClassCost(shorten(fields[0]), Long.parseLong(fields[1]), Long.parseLong(fields[2]));
+    }
+
+    private static String shorten(String className) {
+        return className.replaceFirst("^org\\.chancery\\.", "");
     }
 
     private static TestResult readTest(Element test) {

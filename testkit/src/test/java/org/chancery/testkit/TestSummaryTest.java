@@ -13,22 +13,32 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TestSummaryTest {
 
+    private static final int MAX_ENGINES = 12;
     private static final String PASSED = "<testcase name='passes'/>";
 
     @TempDir
     private Path reports;
 
     @Test
-    void listsTheTenSlowestClassesAndEndsWithTotals() throws IOException {
+    void listsTheTenMostExpensiveClassesAndEndsWithTotals() throws IOException {
         for (int seconds = 1; seconds <= 12; seconds++) {
             report("Took" + seconds, seconds, PASSED);
         }
 
         assertThat(printed())
-                .containsSubsequence("12.0 s  Took12", "11.0 s  Took11", "3.0 s  Took3")
+                .containsSubsequence("12.0 s   1 engines  Took12", "11.0 s   1 engines  Took11", "Took3")
                 .doesNotContain("Took2")
-                .endsWith("12 passed, 0 failed, 0 skipped" + System.lineSeparator());
-        assertThat(new TestSummary(reports).isSuccess()).isTrue();
+                .endsWith("12 passed, 0 failed, 0 skipped; 12 engines started" + System.lineSeparator());
+        assertThat(new TestSummary(reports, MAX_ENGINES).isSuccess()).isTrue();
+    }
+
+    @Test
+    void moreEnginesThanTheLimitFailTheRun() throws IOException {
+        report("Frugal", 5, PASSED);
+        Files.writeString(reports.resolve("cost-0.txt"), "org.chancery.Wasteful 1000 12\n");
+
+        assertThat(printed()).containsSubsequence("the most engines", "Wasteful", "Frugal", "at most 12 engines");
+        assertThat(new TestSummary(reports, MAX_ENGINES).isSuccess()).isFalse();
     }
 
     @Test
@@ -41,7 +51,7 @@ class TestSummaryTest {
                 .containsOnlyOnce("Needs Go")
                 .containsSubsequence(
                         "Needs Go (install it).", "First: 2", "Second: 1", "1 passed, 0 failed, 3 skipped");
-        assertThat(new TestSummary(reports).isSuccess()).isTrue();
+        assertThat(new TestSummary(reports, MAX_ENGINES).isSuccess()).isTrue();
     }
 
     @Test
@@ -54,24 +64,26 @@ class TestSummaryTest {
         assertThat(printed())
                 .containsSubsequence("the last log line", "Broken#fails", "expected 1", "NullPointerException")
                 .contains("0 passed, 2 failed");
-        assertThat(new TestSummary(reports).isSuccess()).isFalse();
+        assertThat(new TestSummary(reports, MAX_ENGINES).isSuccess()).isFalse();
     }
 
     @Test
     void runWithoutTestsFails() throws IOException {
         assertThat(printed()).contains("No test ran.");
-        assertThat(new TestSummary(reports).isSuccess()).isFalse();
+        assertThat(new TestSummary(reports, MAX_ENGINES).isSuccess()).isFalse();
     }
 
     private void report(String name, int seconds, String cases) throws IOException {
         Files.writeString(
                 reports.resolve("TEST-" + name + ".xml"),
-                "<testsuite name='org.chancery.%s' time='%d'>%s</testsuite>".formatted(name, seconds, cases));
+                "<testsuite name='org.chancery.%s'>%s</testsuite>".formatted(name, cases));
+        Files.writeString(
+                reports.resolve("cost-" + seconds + ".txt"), "org.chancery.%s %d000 1\n".formatted(name, seconds));
     }
 
     private String printed() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new TestSummary(reports).print(new PrintStream(out, true, StandardCharsets.UTF_8));
+        new TestSummary(reports, MAX_ENGINES).print(new PrintStream(out, true, StandardCharsets.UTF_8));
         return out.toString(StandardCharsets.UTF_8);
     }
 }

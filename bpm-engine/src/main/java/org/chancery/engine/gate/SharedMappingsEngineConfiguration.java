@@ -11,6 +11,7 @@ import org.apache.ibatis.session.defaults.DefaultSqlSession;
 import org.apache.ibatis.session.defaults.DefaultSqlSessionFactory;
 import org.apache.ibatis.transaction.Transaction;
 import org.chancery.engine.expression.DmnModel;
+import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
@@ -57,6 +58,12 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
         unused.setDataSource(new UnpooledDataSource());
         unused.initTransactionFactory();
         unused.initSqlSessionFactory();
+    }
+
+    @Override
+    public ProcessEngine buildProcessEngine() {
+        ProcessEngineCount.increment();
+        return super.buildProcessEngine();
     }
 
     @Override
