@@ -27,8 +27,7 @@
     <dependency>
       <!-- The benchmarks use the engine's test fixtures. -->
       <groupId>org.chancery</groupId>
-      <artifactId>bpm-engine</artifactId>
-      <type>test-jar</type>
+      <artifactId>engine-testkit</artifactId>
     </dependency>
     <dependency>
       <!-- Only Gatling's open-source parts, so no gatling-charts-highcharts and no reports. -->
@@ -181,6 +180,14 @@
           <artifactId>twin-console</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- The architecture rules read the compiled tests of all modules. -->
+      <groupId>org.chancery</groupId>
+      <artifactId>engine-tests</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>

@@ -24,7 +24,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.chancery.engine.EngineException;
+import org.chancery.engine.api.EngineException;
 import org.chancery.ledger.verify.AnchorVerifier;
 import org.junit.jupiter.api.Test;
 
