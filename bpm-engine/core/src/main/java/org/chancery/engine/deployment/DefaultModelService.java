@@ -134,7 +134,7 @@ public final class DefaultModelService implements DeployedModels {
     /** Deploys as the current actor, or as the node itself if there is none. */
     public List<Version> deploy(String name, Map<String, byte[]> resources) {
         String deployed = deployFiles(name, resources);
-        return repository.createProcessDefinitionQuery().deploymentId(deployed).list().stream()
+        return list(repository.createProcessDefinitionQuery().deploymentId(deployed)).stream()
                 .map(this::toVersion)
                 .toList();
     }

@@ -143,6 +143,9 @@ public final class EngineBootstrap {
     private final Map<Object, Object> handlerBeans;
     private final CaseSearchIndexer searchIndexer;
 
+    /** Kept when a sandbox opens the services again, because it caches only parsed files, by unique ids. */
+    private DefaultModelService models;
+
     /**
      * The services and background components of one engine.
      *
@@ -284,7 +287,9 @@ public final class EngineBootstrap {
             Supplier<Optional<StateHash>> latestStateHash) {
         ProcessEngine engine = configuration.getProcessEngine();
         TransactionRunner transactions = new CommandTransactionRunner(configuration);
-        DefaultModelService models = new DefaultModelService(engine, transactions);
+        if (models == null) {
+            models = new DefaultModelService(engine, transactions);
+        }
         ReleaseScheduler deployer = EngineModules.implementing(ReleaseExtension.class).getFirst().newScheduler(config, shard, ledger, engine, transactions, models);
         FormInputValidator input =
                 new FormInputValidator(config.checks(), (source, key) -> isListed(transactions, source, key));

@@ -83,6 +83,7 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
             gate.open(SandboxLedger.TERM);
             settings = build();
             currentServices = serviceLayer.open(settings, ledger, this::readPrivatePart);
+            gate.onCacheInvalidation(currentServices.models()::clearCache);
             config.businessCalendar()
                     .ifPresent(new CalendarRecorder(new CommandTransactionRunner(settings), clock)::recordAll);
             deployAll(others);

@@ -18,7 +18,7 @@ public interface SandboxServiceLayer {
     /** To be added to the engine's configuration before it is built. */
     ProcessEnginePlugin plugin();
 
-    /** Creates services with empty caches and no threads. */
+    /** Creates services without threads, and with nothing cached but parsed models. */
     Services open(
             ProcessEngineConfigurationImpl engine,
             Ledger ledger,

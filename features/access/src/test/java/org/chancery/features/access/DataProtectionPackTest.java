@@ -6,11 +6,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the shipped packs, and checks faulty copies of their policies. */
+/** Checks faulty copies of the policies of the shipped packs. */
 class DataProtectionPackTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
@@ -30,24 +28,6 @@ class DataProtectionPackTest {
     @AutoClose
     private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
             CLOCK, ShippedPacks.bundlesFor("access", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
-
-    @ParameterizedTest
-    @CsvSource({"data-protection, custodian consented emergency otherwise", "data-vault, consented otherwise"})
-    void scenariosPassWithAWitnessAndReachEveryStep(String name, String policyRows) {
-        ModelFiles pack = ShippedPacks.files(name);
-        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
-        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reachable().parts())
-                .filteredOn(part -> !report.reached().parts().contains(part))
-                .as("only the rows of a policy leave no trace")
-                .extracting(part -> part.id())
-                .containsExactlyInAnyOrder(policyRows.split(" "));
-    }
 
     @Test
     void vaultNeedsARegisterOfIdentityNumbers() {

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,17 +22,14 @@ import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.model.PackManifest;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.scenario.ScenarioPlayer;
 import org.chancery.engine.spi.scenario.ScenarioActors;
-import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.features.accounts.bank.SimulatedBank;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.SignatureService;
@@ -42,10 +38,7 @@ import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the shipped packs that keep books. */
 class AccountPacksTest {
@@ -65,34 +58,7 @@ class AccountPacksTest {
     private static final String BUYER_ACCOUNT = "6200000000000001";
 
     @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(CLOCK, BUNDLES, CHECKS, NEEDED);
-
-    @AutoClose
     private static final EngineNode NODE = startDemo();
-
-    static Stream<Named<ModelFiles>> packs() {
-        return ShippedPacks.available().stream()
-                .filter(pack -> manifest(pack).modules().indexOf("accounts") == 0)
-                .map(pack -> Named.of(manifest(pack).process(), pack));
-    }
-
-    private static PackManifest manifest(ModelFiles pack) {
-        return pack.manifest().orElseThrow();
-    }
-
-    @ParameterizedTest
-    @MethodSource("packs")
-    void scenariosPassWithAWitnessAndReachEveryStepAndRule(ModelFiles pack) {
-        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
-
-        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
-    }
 
     /** Scenarios see every variable, so they cannot show what the case page reveals. */
     @Test

@@ -6,11 +6,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
@@ -19,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the shipped packs that have monitors, and checks faulty copies of one. */
+/** Checks faulty copies of a shipped pack that has monitors. */
 class MonitorPacksTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
@@ -29,24 +27,6 @@ class MonitorPacksTest {
     @AutoClose
     private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
             CLOCK, ShippedPacks.bundlesFor("monitors", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
-
-    @ParameterizedTest
-    @CsvSource({"industrial-fund, payment-otherwise round-trip-otherwise idle-otherwise", "budget-transparency, ''"})
-    void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name, String quietRows) {
-        ModelFiles pack = ShippedPacks.files(name);
-        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
-        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reachable().parts())
-                .filteredOn(part -> !report.reached().parts().contains(part))
-                .as("only the rows that raise no alert leave no trace")
-                .extracting(part -> part.id())
-                .containsExactlyInAnyOrder(quietRows.isEmpty() ? new String[0] : quietRows.split(" "));
-    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

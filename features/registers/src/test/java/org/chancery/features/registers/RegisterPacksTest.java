@@ -9,28 +9,21 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.bundle.ServiceBundle;
-import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the shipped packs that keep registers. */
 class RegisterPacksTest {
@@ -42,24 +35,6 @@ class RegisterPacksTest {
 
     private static final String OWNER_ID = "650102199003074516";
     private static final String OTHER_ID = "430102198809120125";
-
-    @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(CLOCK, BUNDLES, CHECKS, List.of());
-
-    @ParameterizedTest
-    @ValueSource(strings = {"chain-governance", "land-register", "policy-publication", "staff-training"})
-    void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name) {
-        ModelFiles pack = ShippedPacks.files(name);
-        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
-
-        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
-    }
 
     /** Scenarios see every variable, so they cannot show what the case page reveals. */
     @Test

@@ -6,21 +6,18 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the pack {@code e-voting}, and checks faulty copies of it. */
+/** Checks faulty copies of the pack {@code e-voting}. */
 class VotingPackTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
@@ -30,18 +27,6 @@ class VotingPackTest {
     @AutoClose
     private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
             CLOCK, ShippedPacks.bundlesFor("voting", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
-
-    @Test
-    void scenariosPassWithAWitnessAndReachEveryStepAndRule() {
-        assertThat(WORKBENCH.check(PACK).errors()).isEmpty();
-        ScenarioService.Report report = WORKBENCH.test(PACK, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
-    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -22,7 +22,21 @@ public final class BpmnDom {
     private BpmnDom() {}
 
     public static Stream<Element> walk(Element root) {
-        return Stream.concat(Stream.of(root), children(root).flatMap(BpmnDom::walk));
+        return Stream.<Node>iterate(root, Objects::nonNull, node -> nextInDocument(node, root))
+                .filter(Element.class::isInstance)
+                .map(Element.class::cast);
+    }
+
+    /** Returns null after the last descendant of the root. */
+    private static Node nextInDocument(Node node, Node root) {
+        if (node.hasChildNodes()) {
+            return node.getFirstChild();
+        }
+        Node ancestor = node;
+        while (ancestor != root && ancestor.getNextSibling() == null) {
+            ancestor = ancestor.getParentNode();
+        }
+        return ancestor == root ? null : ancestor.getNextSibling();
     }
 
     public static Stream<Element> children(Element parent) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import java.io.File;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -12,8 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.PackManifest;
+import org.chancery.engine.api.workbench.ModelCheckService;
 import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.chancery.engine.workbench.OfflineWorkbench;
@@ -24,20 +28,55 @@ import org.chancery.rules.LegalClock;
 import org.chancery.testkit.GeneratedPage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the shipped packs that use signatures and endorsements. No feature's own tests have all their modules. */
-class EvidencePacksTest {
+/** Runs the scenarios of every pack in {@code process-models}, with a witness and all features. */
+class PackScenariosTest {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
     private static final LegalClock LEGAL = LegalClock.china();
 
+    /** The rows that leave no trace: of access policies, of decisions on personal data, and those that raise no alert. */
+    private static final Map<String, String> UNTRACED_ROWS = Map.of(
+            "data-protection", "custodian consented emergency otherwise",
+            "data-sharing", "custodian statutory-duty otherwise",
+            "data-vault", "consented otherwise",
+            "industrial-fund", "payment-otherwise round-trip-otherwise idle-otherwise",
+            "provident-fund", "overdue outstanding loan-couple loan-single withdrawal-couple withdrawal-single");
+
+    static Stream<String> packs() {
+        File[] directories = GeneratedPage.repositoryRoot()
+                .resolve("process-models")
+                .toFile()
+                .listFiles(directory -> new File(directory, PackManifest.FILE).isFile());
+        return Stream.of(directories).map(File::getName).sorted();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"judicial-evidence", "cross-border-endorsement"})
-    void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name) {
+    @MethodSource("packs")
+    void scenariosPassAndReachEveryStepAndRule(String name) {
         ScenarioService.Report report = assertPasses(ShippedPacks.files(name));
 
-        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
+        assertThat(report.reachable().parts())
+                .filteredOn(part -> !report.reached().parts().contains(part))
+                .extracting(ScenarioService.Part::id)
+                .containsExactlyInAnyOrder(
+                        UNTRACED_ROWS.containsKey(name) ? UNTRACED_ROWS.get(name).split(" ") : new String[0]);
+    }
+
+    @Test
+    void sellerSeesThatTheRegisterWasReadAndTheBankGotTheirAccount() {
+        Map<String, String> files =
+                new HashMap<>(ShippedPacks.files("property-transfer").texts());
+        files.keySet()
+                .removeIf(name -> name.endsWith(ModelFiles.SCENARIO) && !name.matches("(usual|co-owned-home)\\..*"));
+        files.merge("co-owned-home.scenario", """
+                the bank executes the orders
+                the tracker shows READ of holderId,holderName by land
+                the tracker shows READ of #bankAccount by bank
+                """, String::concat);
+
+        assertThat(assertPasses(ModelFiles.of(files)).results()).hasSize(1);
     }
 
     @Test
@@ -73,13 +112,16 @@ class EvidencePacksTest {
         assertPasses(ModelFiles.of(files));
     }
 
+    /** Uses a sandbox with only the services that the pack needs, because each one slows down every scenario. */
     private static ScenarioService.Report assertPasses(ModelFiles pack) {
         List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
         List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
-        others.add(ShippedPacks.files("service-rating")); // the module ratings requires it
+        if (Stream.concat(Stream.of(pack), others.stream()).anyMatch(files -> files.texts().containsKey("est.bpmn"))) {
+            others.addFirst(ShippedPacks.files("service-rating")); // the module ratings requires it
+        }
         try (OfflineWorkbench workbench =
                 new OfflineWorkbench(CLOCK, bundle, StandardFieldChecks.all(CLOCK, LEGAL), others)) {
-            assertThat(workbench.check(pack).errors()).isEmpty();
+            assertThat(workbench.check(pack)).isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
             ScenarioService.Report report = workbench.test(pack, Locale.ENGLISH, result -> {});
             assertThat(report.results())
                     .isNotEmpty()
