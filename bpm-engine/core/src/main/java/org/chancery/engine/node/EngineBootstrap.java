@@ -290,7 +290,9 @@ public final class EngineBootstrap {
         if (models == null) {
             models = new DefaultModelService(engine, transactions);
         }
-        ReleaseScheduler deployer = EngineModules.implementing(ReleaseExtension.class).getFirst().newScheduler(config, shard, ledger, engine, transactions, models);
+        ReleaseScheduler deployer = EngineModules.implementing(ReleaseExtension.class)
+                .getFirst()
+                .newScheduler(config, shard, ledger, engine, transactions, models);
         FormInputValidator input =
                 new FormInputValidator(config.checks(), (source, key) -> isListed(transactions, source, key));
         CaseAccessPolicy rights = new CaseAccessPolicy(engine.getTaskService(), models.files());
