@@ -44,6 +44,9 @@ class PackScenariosTest {
             "industrial-fund", "payment-otherwise round-trip-otherwise idle-otherwise",
             "provident-fund", "overdue outstanding loan-couple loan-single withdrawal-couple withdrawal-single");
 
+    /** Compares with a variable, so the model check warns that it cannot look for gaps. */
+    private static final String COMPUTED_TABLE = "evl-lateness.dmn";
+
     static Stream<String> packs() {
         File[] directories = GeneratedPage.repositoryRoot()
                 .resolve("process-models")
@@ -116,12 +119,12 @@ class PackScenariosTest {
     private static ScenarioService.Report assertPasses(ModelFiles pack) {
         List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
         List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
-        if (Stream.concat(Stream.of(pack), others.stream()).anyMatch(files -> files.texts().containsKey("est.bpmn"))) {
-            others.addFirst(ShippedPacks.files("service-rating")); // the module ratings requires it
-        }
+        others.addFirst(ShippedPacks.files("service-rating")); // the feature ratings requires it
         try (OfflineWorkbench workbench =
                 new OfflineWorkbench(CLOCK, bundle, StandardFieldChecks.all(CLOCK, LEGAL), others)) {
-            assertThat(workbench.check(pack)).isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
+            ModelCheckService.Result check = workbench.check(pack);
+            assertThat(check.errors()).isEmpty();
+            assertThat(check.warnings()).allMatch(warning -> warning.resource().equals(COMPUTED_TABLE));
             ScenarioService.Report report = workbench.test(pack, Locale.ENGLISH, result -> {});
             assertThat(report.results())
                     .isNotEmpty()

@@ -18,8 +18,7 @@ class TestTierArchitectureTest {
         "ledger-raft, 4",
         "bpm-engine, 3",
         "twin-console, 2",
-        "perf, 1",
-        "(?!ledger-raft/|bpm-engine/|twin-console/|perf/)[^/]+, 0"
+        "(?!ledger-raft/|bpm-engine/|twin-console/)[^/]+, 0"
     })
     void testsFollowTheTierRules(String directories, int maxExceptions) {
         JavaClasses tests =

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.engine.gate.CommitFailpoints;
-import org.chancery.testkit.KeepInFastTier;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
@@ -30,7 +29,7 @@ class CommitGateFaultsIT {
     private Path directory;
 
     @Test
-    @KeepInFastTier("I2: a command takes effect once, at whichever step of its commit the node is killed")
+    @Tag(Suite.FAULTS)
     void oneKillAtEachStepLosesAndRepeatsNothing() throws Exception {
         assertThat(new CrashRecoveryRunner(directory, TestSeed.get(), System.out)
                         .run(CommitFailpoints.Step.values().length))
