@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.TreeHead;
@@ -55,13 +56,7 @@ final class MetricsPageGenerator {
             Optional.empty());
 
     /** Supplies a business calendar, without which the calendar metrics are not registered. */
-    private static final EngineConfig CONFIG = new EngineConfig(
-            "engine-1",
-            new EngineConfig.Database.H2(Path.of("never-opened")),
-            Clock.systemUTC(),
-            List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock())),
-            Map.of(),
-            false);
+    private static final EngineConfig CONFIG = TestEngines.config(new EngineConfig.Database.H2(Path.of("never-opened")), ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock()));
 
     private static final Map<Class<?>, Object> VALUES = Map.of(
             EngineConfig.class, CONFIG,

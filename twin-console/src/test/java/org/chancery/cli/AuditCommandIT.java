@@ -12,10 +12,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +25,7 @@ import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -87,13 +86,7 @@ class AuditCommandIT {
     private static long runAndSubmit(String key) {
         try (LedgerNode quorum = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", data))) {
             try (Engine engine = EngineNode.start(
-                    new EngineConfig(
-                            "engine-1",
-                            new EngineConfig.Database.H2(database().getParent()),
-                            Clock.systemUTC(),
-                            List.of(new ServiceBundle("permit", resources(), Map.of())),
-                            Map.of(),
-                            false),
+                    TestEngines.config(new EngineConfig.Database.H2(database().getParent()), new ServiceBundle("permit", resources(), Map.of())),
                     quorum.ledger(),
                     quorum.subjectKeys())) {
                 // the first request is for keys, which a newly started group may not serve yet

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +25,7 @@ import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -98,13 +98,7 @@ class BackupCommandIT {
                 "permit.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
                 "apply.form", FORM.getBytes(StandardCharsets.UTF_8));
         return ShardedEngine.start(
-                new EngineConfig(
-                                "engine-1",
-                                new EngineConfig.Database.H2(data.resolve("engine/h2")),
-                                Clock.systemUTC(),
-                                List.of(new ServiceBundle("permit", resources, Map.of())),
-                                Map.of(),
-                                false)
+                TestEngines.config(new EngineConfig.Database.H2(data.resolve("engine/h2")), new ServiceBundle("permit", resources, Map.of()))
                         .withDataDirectory(data.resolve("engine")),
                 quorum.ledger(),
                 quorum.subjectKeys());

@@ -5,15 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.chancery.DataDirectory;
 import org.chancery.OfflineShard;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
@@ -63,7 +62,7 @@ class ShardAuditIT {
 
     private void runWithShards(String... names) throws IOException {
         EngineConfig.Database database = new EngineConfig.Database.H2(data.resolve("engine/h2"));
-        EngineConfig config = new EngineConfig("engine-1", database, Clock.systemUTC(), List.of(), Map.of(), false)
+        EngineConfig config = TestEngines.config(database)
                 .withDataDirectory(data.resolve("engine"));
         try (DataDirectory directory = DataDirectory.acquire(data);
                 LedgerNode quorum =

@@ -1,17 +1,15 @@
 package org.chancery.engine;
 
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Ledger;
 
@@ -74,13 +72,7 @@ public final class ErrandServiceFixture {
     /** Starts a node without a job executor, so the test runs due jobs itself. */
     public static EngineNode start(Path directory, Ledger ledger) {
         return (EngineNode) EngineNode.start(
-                new EngineConfig(
-                        "engine-1",
-                        DatabaseFixture.in(directory),
-                        Clock.systemUTC(),
-                        List.of(bundle()),
-                        Map.of(),
-                        false),
+                TestEngines.config(DatabaseFixture.in(directory), bundle()),
                 ledger,
                 new InMemorySubjectKeyStore());
     }

@@ -23,9 +23,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.TestEngines;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,7 +155,7 @@ class HistoricCaseViewTest {
                 List.of(service),
                 LicenceBundles.checks(),
                 false); // no job executor, so asynchronous work stays pending
-        try (Engine engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore())) {
+        try (Engine engine = TestEngines.start(config)) {
             String number = engine.cases().start(FOUNDER, "waiting", Map.of("company", "天山乳业"), "w");
             List<Snapshot> snapshots = new ArrayList<>(List.of(Snapshot.capture(engine, number)));
             assertThat(snapshots.getFirst().view().tokens()).contains("both", "inner", "either", "join", "later");

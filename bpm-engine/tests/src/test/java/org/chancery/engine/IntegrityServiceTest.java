@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.node.TimerSettings;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -206,7 +206,7 @@ class IntegrityServiceTest {
 
     private OfflineRepairResult repairOffline() {
         EngineConfig config =
-                new EngineConfig("engine-1", node.databaseConfig(), Clock.systemUTC(), List.of(), Map.of(), false);
+                TestEngines.config(node.databaseConfig());
         return EngineNode.repairStopped(config.withDataDirectory(directory), node.ledger, REASON);
     }
 

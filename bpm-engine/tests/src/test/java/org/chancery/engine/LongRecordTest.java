@@ -6,7 +6,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.chancery.audit.CaseProofVerifier;
@@ -19,6 +18,7 @@ import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.verify.ReceiptVerdict;
@@ -62,8 +62,7 @@ class LongRecordTest {
                 "census",
                 CaseServicesFixture.files("census.bpmn", BPMN, "apply.form", APPLY),
                 Map.of("take", context -> context.setStatus(CaseService.Status.OPEN), "visit", context -> {}));
-        EngineConfig config = new EngineConfig(
-                "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false);
+        EngineConfig config = TestEngines.config(DatabaseFixture.in(directory), bundle);
         try (Engine engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore())) {
             String number = engine.cases().start(FOUNDER, "census", Map.of("about", "县"), "key");
             long submitted =

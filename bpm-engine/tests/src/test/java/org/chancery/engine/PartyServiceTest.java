@@ -30,7 +30,6 @@ import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.integrity.ConformanceReport;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.Kind;
 import org.chancery.engine.api.task.InboxService;
@@ -39,6 +38,7 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
@@ -87,13 +87,7 @@ class PartyServiceTest {
     private static void startOnEmptyDatabase(Path directory) {
         ServiceBundle bundle = new ServiceBundle("sale", SaleModels.files(SaleModels.BPMN), Map.of());
         engine = ShardedEngine.start(
-                new EngineConfig(
-                                "engine-1",
-                                DatabaseFixture.in(directory),
-                                Clock.systemUTC(),
-                                List.of(bundle),
-                                Map.of(),
-                                false)
+                TestEngines.config(DatabaseFixture.in(directory), bundle)
                         .withTimers(TestTimers.FAST)
                         .withChannels(List.of(channels.channel("mail"))),
                 ledger,

@@ -9,7 +9,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +30,8 @@ import org.chancery.engine.api.admin.ProcessAdminService.State;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.operaton.bpm.engine.ManagementService;
@@ -127,8 +126,7 @@ final class ProcessAdminFixture implements AutoCloseable {
     void start() {
         ServiceBundle bundle = bundle(broken, name -> failure.get().apply(name));
         engine = EngineNode.start(
-                new EngineConfig(
-                        "engine-1", node.databaseConfig(), Clock.systemUTC(), List.of(bundle), Map.of(), false),
+                TestEngines.config(node.databaseConfig(), bundle),
                 node.ledger,
                 node.keys);
         checker = engine.newConformanceChecker();

@@ -13,7 +13,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.h2.H2Directory;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerException;
@@ -50,13 +50,7 @@ class QuorumLossIT {
 
     private Engine start(LedgerNode ledgerNode) {
         return EngineNode.start(
-                new EngineConfig(
-                        "engine-1",
-                        new EngineConfig.Database.H2(directory.resolve("engine/h2")),
-                        Clock.systemUTC(),
-                        List.of(LicenceBundles.bundle()),
-                        LicenceBundles.checks(),
-                        true),
+                TestEngines.licenceConfig("engine-1", new EngineConfig.Database.H2(directory.resolve("engine/h2"))),
                 ledgerNode.ledger(),
                 ledgerNode.subjectKeys());
     }

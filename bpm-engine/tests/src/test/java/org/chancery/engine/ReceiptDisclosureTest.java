@@ -8,7 +8,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,11 +19,11 @@ import org.chancery.audit.CaseVerdict;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
@@ -53,13 +52,7 @@ class ReceiptDisclosureTest {
     @BeforeEach
     void submitAndDecide() {
         engine = EngineNode.start(
-                new EngineConfig(
-                        "engine-1",
-                        DatabaseFixture.in(directory),
-                        Clock.systemUTC(),
-                        List.of(LicenceBundles.bundle()),
-                        LicenceBundles.checks(),
-                        true),
+                TestEngines.licenceConfig("engine-1", DatabaseFixture.in(directory)),
                 ledger,
                 keys);
         number = engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), "r");

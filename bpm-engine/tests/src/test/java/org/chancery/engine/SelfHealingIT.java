@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,6 +17,7 @@ import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineAvailability;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.LedgerException;
@@ -40,13 +40,7 @@ class SelfHealingIT extends ThreeNodeFixture {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         Path dataDirectory = directory(node).resolve("engine");
         Engine engine = EngineNode.start(
-                new EngineConfig(
-                                "engine-" + node,
-                                new EngineConfig.Database.H2(dataDirectory.resolve("h2")),
-                                Clock.systemUTC(),
-                                List.of(LicenceBundles.bundle()),
-                                LicenceBundles.checks(),
-                                true)
+                TestEngines.licenceConfig("engine-" + node, new EngineConfig.Database.H2(dataDirectory.resolve("h2")))
                         .withDataDirectory(dataDirectory)
                         .withTimers(TestTimers.FAST),
                 ledgerNode.ledger(),

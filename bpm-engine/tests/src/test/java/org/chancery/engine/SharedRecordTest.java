@@ -8,7 +8,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +20,11 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
@@ -107,8 +106,7 @@ class SharedRecordTest {
                         context -> context.setVariable(
                                 "turn", 1 + (long) context.variable("claim").orElseThrow())));
         engine = EngineNode.start(
-                new EngineConfig(
-                        "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false),
+                TestEngines.config(DatabaseFixture.in(directory), bundle),
                 LEDGER,
                 new InMemorySubjectKeyStore());
         founderCase = submit(FOUNDER, "complaint", 1111);

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,7 @@ import org.chancery.engine.api.node.EngineAvailability;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -195,13 +195,7 @@ class SmallDiskIT {
 
     private Engine start(LedgerNode ledgerNode) {
         return EngineNode.start(
-                new EngineConfig(
-                        "engine-1",
-                        new EngineConfig.Database.H2(disk.resolve("engine/h2")),
-                        Clock.systemUTC(),
-                        List.of(LicenceBundles.bundle()),
-                        LicenceBundles.checks(),
-                        true),
+                TestEngines.licenceConfig("engine-1", new EngineConfig.Database.H2(disk.resolve("engine/h2"))),
                 ledgerNode.ledger(),
                 ledgerNode.subjectKeys());
     }

@@ -10,7 +10,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +38,7 @@ import org.chancery.engine.api.workbench.DraftService;
 import org.chancery.engine.api.workbench.ModelCheckService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.ClusterMessaging;
@@ -65,13 +65,7 @@ class StandbyIT extends ThreeNodeFixture {
         LedgerNode ledgerNode =
                 LedgerNode.start(config(node).withDiskSpace(DiskSpace.measuredBy(left::get, MIN_FREE_BYTES)));
         Engine engine = EngineNode.start(
-                new EngineConfig(
-                                "engine-" + node,
-                                database(node),
-                                Clock.systemUTC(),
-                                List.of(LicenceBundles.bundle()),
-                                LicenceBundles.checks(),
-                                true)
+                TestEngines.licenceConfig("engine-" + node, database(node))
                         .withDataDirectory(directory(node).resolve("engine"))
                         .withSnapshotInterval(50)
                         .withTimers(TestTimers.FAST),

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +19,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.chancery.engine.api.integrity.ConformanceReport;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.register.RegisterRepository;
@@ -73,13 +71,7 @@ class StateSnapshotTest {
 
     private Engine start(int node) {
         return EngineNode.start(
-                new EngineConfig(
-                                "engine-" + node,
-                                DatabaseFixture.in(directory(node)),
-                                Clock.systemUTC(),
-                                List.of(LicenceBundles.bundle()),
-                                LicenceBundles.checks(),
-                                true)
+                TestEngines.licenceConfig("engine-" + node, DatabaseFixture.in(directory(node)))
                         .withDataDirectory(directory(node))
                         .withSnapshotInterval(SNAPSHOT_INTERVAL),
                 ledger,

@@ -11,10 +11,7 @@ import java.util.Set;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
@@ -28,14 +25,7 @@ class BusinessRegistrationHistoryTest {
     @Test
     void grantedCaseIsReproducedFromItsRecords() {
         LegalClock legal = LegalClock.china();
-        EngineConfig config = new EngineConfig(
-                "engine-1",
-                new EngineConfig.Database.Memory(),
-                CLOCK,
-                List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal)),
-                StandardFieldChecks.all(CLOCK, legal),
-                false);
-        try (Engine engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore())) {
+        try (Engine engine = TestEngines.startInMemory(CLOCK, List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal)), StandardFieldChecks.all(CLOCK, legal))) {
             engine.cases().start(FOUNDER, "est", RegistrationCaseFixture.application("云杉有限公司"), "once");
             complete(engine, "amr", Map.of("registrarDecision", "grant"));
             complete(engine, "tax", RegistrationCaseFixture.APPROVALS.get("tax"));

@@ -12,11 +12,8 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.workbench.ScenarioService;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
@@ -39,14 +36,7 @@ class ShippedScenariosTest {
     @BeforeAll
     static void open() {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
-        EngineConfig config = new EngineConfig(
-                "engine-1",
-                new EngineConfig.Database.Memory(),
-                clock,
-                List.of(REGISTRATION_SERVICE),
-                StandardFieldChecks.all(clock, LEGAL),
-                false);
-        engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        engine = TestEngines.startInMemory(clock, List.of(REGISTRATION_SERVICE), StandardFieldChecks.all(clock, LEGAL));
     }
 
     @AfterAll

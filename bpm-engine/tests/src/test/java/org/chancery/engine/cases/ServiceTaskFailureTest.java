@@ -6,8 +6,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.engine.EachDatabase;
@@ -19,6 +17,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,8 +60,7 @@ class ServiceTaskFailureTest {
             throw new IllegalStateException("outer " + SECRET, new IllegalArgumentException(SECRET + " is no number"));
         }));
         return EngineNode.start(
-                new EngineConfig(
-                        "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false),
+                TestEngines.config(DatabaseFixture.in(directory), bundle),
                 ledger,
                 keys);
     }

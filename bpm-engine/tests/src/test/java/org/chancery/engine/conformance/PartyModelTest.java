@@ -22,6 +22,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.engine.spi.scenario.ScenarioActors;
@@ -58,8 +59,7 @@ class PartyModelTest {
     static void runOneSale() {
         workbench = new OfflineWorkbench(Clock.systemUTC());
         ServiceBundle bundle = new ServiceBundle("sale", FILES.resources(), Map.of());
-        EngineConfig config = new EngineConfig(
-                "engine-1", new EngineConfig.Database.Memory(), Clock.systemUTC(), List.of(bundle), Map.of(), false);
+        EngineConfig config = TestEngines.config(new EngineConfig.Database.Memory(), bundle);
         InMemoryLedger ledger = new InMemoryLedger();
         try (Engine engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore())) {
             Actor seller = ScenarioActors.APPLICANT;

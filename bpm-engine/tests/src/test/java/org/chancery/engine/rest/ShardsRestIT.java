@@ -6,15 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.ledger.LedgerNodeConfig;
@@ -39,13 +38,7 @@ class ShardsRestIT {
     @Test
     void applicationIsRoutedAndItsWorkIsFoundUnderTheShardsName(@TempDir Path directory) throws Exception {
         EngineConfig.Database database = new EngineConfig.Database.H2(directory.resolve("engine/h2"));
-        EngineConfig config = new EngineConfig(
-                        "engine-1",
-                        database,
-                        Clock.systemUTC(),
-                        List.of(ErrandServiceFixture.bundle()),
-                        Map.of(),
-                        false)
+        EngineConfig config = TestEngines.config(database, ErrandServiceFixture.bundle())
                 .withDataDirectory(directory.resolve("engine"));
         try (LedgerNode ledgerNode = LedgerNode.start(
                         LedgerNodeConfig.singleMachine("chancery.test/main", directory.resolve("data")));

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +15,11 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.integrity.OfflineAuditResult;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.ledger.Leaf;
@@ -73,13 +72,7 @@ class WorkerReportsTest {
                 "outside.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
                 "apply.form", FORM.getBytes(StandardCharsets.UTF_8));
         engine = EngineNode.start(
-                new EngineConfig(
-                        "engine-1",
-                        DatabaseFixture.in(directory.resolve("engine")),
-                        Clock.systemUTC(),
-                        List.of(new ServiceBundle("outside", files, Map.of("work", context -> {}))),
-                        Map.of(),
-                        false),
+                TestEngines.config(DatabaseFixture.in(directory.resolve("engine")), new ServiceBundle("outside", files, Map.of("work", context -> {}))),
                 ledger,
                 keys);
         EngineRestEndpoint rest = EngineRestEndpoint.of(engine);

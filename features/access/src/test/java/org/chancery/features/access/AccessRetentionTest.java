@@ -20,8 +20,7 @@ import org.chancery.engine.api.account.LoginService;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.node.RetentionSettings;
 import org.chancery.engine.fixtures.DatabaseFixture;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.junit.jupiter.api.AfterEach;
@@ -47,7 +46,7 @@ class AccessRetentionTest {
         config = AllowancePack.config("engine-1", directory, clock.withZone(ZoneOffset.UTC))
                 .withArchiveDelay(Duration.ZERO)
                 .withRetention(new RetentionSettings(Duration.ofDays(200), Duration.ofDays(200)));
-        engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        engine = TestEngines.start(config);
         engine.integrity().check(Duration.ofMinutes(1));
         String identifier = AllowancePack.identityNumber(1);
         citizen = AllowancePack.createCitizen(engine, identifier);

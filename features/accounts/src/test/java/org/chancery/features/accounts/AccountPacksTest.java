@@ -25,8 +25,7 @@ import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.scenario.ScenarioPlayer;
 import org.chancery.engine.spi.scenario.ScenarioActors;
@@ -170,7 +169,7 @@ class AccountPacksTest {
                 .toList();
         EngineConfig config =
                 new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, services, CHECKS, false);
-        EngineNode engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        EngineNode engine = TestEngines.start(config);
         engine.service(OfficeService.class).configure(OfficeService.Settings.builtIn("https://office.example"));
         SimulatedBank bank = new SimulatedBank(CLOCK, order -> true, Optional.empty());
         engine.register(SimulatedBankService.class, shard -> () -> bank);

@@ -14,13 +14,10 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.workbench.ModelCheckService;
 import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.cases.CaseServicesFixture;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.scenario.MovableClock;
@@ -44,14 +41,7 @@ class FollowUpServiceTest {
 
     private static Engine start(ServiceBundle... services) {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));
-        EngineConfig config = new EngineConfig(
-                "engine-1",
-                new EngineConfig.Database.Memory(),
-                clock,
-                List.of(services),
-                StandardFieldChecks.all(clock, LEGAL),
-                false);
-        return EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        return TestEngines.startInMemory(clock, List.of(services), StandardFieldChecks.all(clock, LEGAL));
     }
 
     private static List<String> errors(Engine engine, ModelFiles files) {

@@ -20,9 +20,7 @@ import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.chancery.features.registers.engine.RegisterSentences;
 import org.chancery.processes.ShippedPacks;
@@ -44,10 +42,7 @@ class GovernancePackTest {
     private final Actor proposer = PermitFixture.newApplicant();
 
     @AutoClose
-    private final Engine engine = EngineNode.start(
-            new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(pack), Map.of(), false),
-            new InMemoryLedger(),
-            new InMemorySubjectKeyStore());
+    private final Engine engine = TestEngines.start(new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(pack), Map.of(), false));
 
     @Test
     void motionNeedsARosterOneVoteEachAndARealChange() {

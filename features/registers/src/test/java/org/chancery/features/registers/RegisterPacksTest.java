@@ -16,10 +16,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.LegalClock;
@@ -39,9 +36,7 @@ class RegisterPacksTest {
     /** Scenarios see every variable, so they cannot show what the case page reveals. */
     @Test
     void enquirerSeesOnlyWhatTheyAreEntitledTo() {
-        EngineConfig config =
-                new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, BUNDLES, CHECKS, false);
-        try (Engine engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore())) {
+        try (Engine engine = TestEngines.startInMemory(CLOCK, BUNDLES, CHECKS)) {
             String registration = start(
                     engine,
                     PermitFixture.newApplicant(),

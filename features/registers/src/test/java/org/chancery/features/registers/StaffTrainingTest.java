@@ -38,8 +38,7 @@ import org.chancery.engine.api.workbench.ModelCheckService;
 import org.chancery.engine.api.workbench.ReleaseService;
 import org.chancery.engine.api.workbench.ReleaseService.EntryPoint;
 import org.chancery.engine.api.workbench.ReleaseService.Release;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.features.registers.engine.RegisterSentences;
 import org.chancery.processes.ShippedPacks;
@@ -69,10 +68,7 @@ class StaffTrainingTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        engine = (EngineNode) EngineNode.start(
-                StaffTrainingFixture.config("engine-1", directory, CLOCK).withTimers(MANUAL),
-                new InMemoryLedger(),
-                new InMemorySubjectKeyStore());
+        engine = TestEngines.start(StaffTrainingFixture.config("engine-1", directory, CLOCK).withTimers(MANUAL));
         training = new StaffTrainingFixture(engine);
     }
 
@@ -299,7 +295,7 @@ class StaffTrainingTest {
     @Test
     void nobodyApprovesIfTheRegisterIsUnknown(@TempDir Path directory) {
         var config = StaffTrainingFixture.config("engine-1", directory, CLOCK).withApproverCertificate("misspelt");
-        try (var other = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore())) {
+        try (var other = TestEngines.start(config)) {
             StaffTrainingFixture misconfigured = new StaffTrainingFixture(other);
             String release = misconfigured.propose(Optional.empty()).id();
 

@@ -5,7 +5,6 @@ import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
 import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
 import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
 
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +13,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.node.LedgerNode;
@@ -29,13 +28,7 @@ class CityStandbyIT extends ThreeNodeFixture {
     @Override
     protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
-        EngineConfig config = new EngineConfig(
-                        "engine-" + node,
-                        new EngineConfig.Database.H2(directory(node).resolve("engine/h2")),
-                        Clock.systemUTC(),
-                        List.of(LicenceBundles.bundle()),
-                        LicenceBundles.checks(),
-                        true)
+        EngineConfig config = TestEngines.licenceConfig("engine-" + node, new EngineConfig.Database.H2(directory(node).resolve("engine/h2")))
                 .withTimers(TestTimers.FAST);
         nodes.put(node, new Node(ledgerNode, EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
     }

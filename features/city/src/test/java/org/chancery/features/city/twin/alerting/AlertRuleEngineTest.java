@@ -25,9 +25,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService;
@@ -82,10 +80,7 @@ class AlertRuleEngineTest {
                 .map(it -> new ServiceBundle(it.key(), files(it, AlertTablesFixture.file(it.decision())), Map.of()))
                 .toList();
         EngineConfig.Database database = new EngineConfig.Database.H2(directory.resolve("engine"));
-        engine = EngineNode.start(
-                new EngineConfig("engine-1", database, CLOCK, services, Map.of(), true),
-                new InMemoryLedger(),
-                new InMemorySubjectKeyStore());
+        engine = TestEngines.start(new EngineConfig("engine-1", database, CLOCK, services, Map.of(), true));
         alerts = engine.service(AlertService.class);
         twin = TwinFixture.start(directory.resolve("twin"), CLOCK);
         graph = new JenaKnowledgeGraph(twin.journal(), twin.readModel(TWIN));

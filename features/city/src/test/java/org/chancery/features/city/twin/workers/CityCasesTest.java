@@ -21,10 +21,8 @@ import org.chancery.console.ManuallySetClock;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
-import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.features.city.api.CityCaseService;
 import org.chancery.features.city.api.CityCaseService.Effect;
@@ -67,14 +65,7 @@ class CityCasesTest {
     @BeforeAll
     static void open(@TempDir Path data) {
         ManuallySetClock clock = new ManuallySetClock(Instant.parse("2026-11-23T00:00:00Z"));
-        EngineConfig config = new EngineConfig(
-                "engine-1",
-                new EngineConfig.Database.Memory(),
-                clock,
-                ShippedPacks.bundlesFor("city", TestCalendar.legalClock()),
-                Map.of(),
-                false);
-        engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        engine = TestEngines.startInMemory(clock, ShippedPacks.bundlesFor("city", TestCalendar.legalClock()), Map.of());
         cityCases = engine.service(CityCaseService.class);
         checker = engine.newConformanceChecker();
         city = new CityJobFixture(data.resolve("twin"), clock);
