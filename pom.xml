@@ -31,6 +31,7 @@
     <module>process-models</module>
     <module>twin-console</module>
     <module>features</module>
+    <module>demo</module>
     <module>distribution</module>
     <module>perf</module>
   </modules>
@@ -60,6 +61,10 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
     <springdoc.version>3.1.0</springdoc.version>
+    <errorprone.version>2.50.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <!-- The version that springdoc uses. -->
+    <swagger.version>2.2.52</swagger.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
@@ -100,6 +105,27 @@
         <groupId>com.vaadin</groupId>
         <artifactId>vaadin-spring</artifactId>
         <version>${vaadin.spring.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.vaadin</groupId>
+        <artifactId>vaadin-core</artifactId>
+        <version>${vaadin.components.version}</version>
+        <exclusions>
+          <!-- no development server, no Copilot in the product -->
+          <exclusion>
+            <groupId>com.vaadin</groupId>
+            <artifactId>vaadin-dev</artifactId>
+          </exclusion>
+          <!-- unused -->
+          <exclusion>
+            <groupId>com.vaadin</groupId>
+            <artifactId>collaboration-engine</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.vaadin</groupId>
+            <artifactId>vaadin-ai-components-flow</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.vaadin</groupId>
@@ -176,6 +202,27 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Pinned, because the other dependencies ask for different versions -->
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.21.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>1.8.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.core.v3</groupId>
+        <artifactId>swagger-annotations-jakarta</artifactId>
+        <version>${swagger.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
@@ -281,14 +328,34 @@
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>twin-console</artifactId>
+        <artifactId>console-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.chancery</groupId>
-        <artifactId>twin-console</artifactId>
+        <artifactId>console-screens</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>console-portal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>console-app</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>console-app</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>demo-office</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <!-- An independent mail server; Apache-2.0 -->
@@ -465,6 +532,38 @@
         <test.postgres.tags>database</test.postgres.tags>
         <test.postgres.skip>false</test.postgres.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- Checks the packages that are @NullMarked. It is slow, so only .ci/nullness uses it. -->
+      <id>nullness</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Page faults are expensive, especially in a virtual machine. -->

@@ -7,17 +7,19 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 
-/** Dependency rules for the twin. */
+/** Dependency rules for the twin and its simulated town. */
 class TwinArchitectureTest extends ArchitectureRules {
 
     TwinArchitectureTest() {
-        super("org.chancery.features.city.twin..");
+        super("org.chancery.features.city.twin..", "org.chancery.demo.town");
     }
 
     static final ArchRule USES_ONLY_PUBLIC_APIS_AND_NO_FRAMEWORK = noClasses()
+            .that()
+            .doNotHaveSimpleName("DemoTownConfiguration")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
-                            "org.chancery",
+                            "org.chancery.startup",
                             "org.chancery.console..",
                             "org.chancery.engine..",
                             "org.chancery.ledger.*..",

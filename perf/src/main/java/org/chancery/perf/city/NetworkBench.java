@@ -16,6 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.chancery.demo.town.SimulatedCity;
+import org.chancery.demo.town.SimulatedCity.Trip;
+import org.chancery.demo.town.SimulatedCity.TripType;
+import org.chancery.demo.town.SimulationSetup;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.json.JsonCodec;
@@ -26,10 +30,6 @@ import org.chancery.features.city.twin.CityState;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceUplink;
 import org.chancery.features.city.twin.NgsiService;
-import org.chancery.features.city.twin.SimulationSetup;
-import org.chancery.features.city.twin.simulation.SimulatedCity;
-import org.chancery.features.city.twin.simulation.SimulatedCity.Trip;
-import org.chancery.features.city.twin.simulation.SimulatedCity.TripType;
 import org.chancery.ledger.raft.storage.DataFiles;
 import org.locationtech.jts.geom.Coordinate;
 
@@ -144,7 +144,7 @@ public final class NetworkBench {
         for (CaseService.Step step : node.engine().cases().auditTrail(ClosedLoopRun.AUDITOR, number)) {
             JsonCodec.parse(new String(node.engine().ledger().leaf(step.leaf()).publicPart(), UTF_8))
                     .findValues("facts")
-                    .forEach(values -> values.forEachEntry((name, value) -> facts.put(name, value.asText())));
+                    .forEach(values -> values.forEachEntry((name, value) -> facts.put(name, value.asString(""))));
         }
         long commands = node.readModel().commands(number).stream()
                 .filter(command -> command.stage().isFinal())

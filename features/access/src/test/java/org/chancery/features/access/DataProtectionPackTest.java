@@ -2,32 +2,31 @@ package org.chancery.features.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.rules.LegalClock;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks faulty copies of the policies of the shipped packs. */
+/** Runs the shipped packs, and checks faulty copies of their policies. */
 class DataProtectionPackTest {
 
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
-    private static final LegalClock LEGAL = LegalClock.china();
     private static final ModelFiles PACK = ShippedPacks.files("data-protection");
 
     @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
-            CLOCK, ShippedPacks.bundlesFor("access", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
+    private static final OfflineWorkbench WORKBENCH = PackScenarioRunner.newWorkbench(PACK);
+
+    /** @param policyRows the rows of the policy, which leave no trace */
+    @ParameterizedTest
+    @CsvSource({"data-protection, custodian consented emergency otherwise", "data-vault, consented otherwise"})
+    void scenariosPassWithAWitnessAndReachEveryStep(String name, String policyRows) {
+        PackScenarioRunner.assertCovered(ShippedPacks.files(name), policyRows);
+    }
 
     @Test
     void vaultNeedsARegisterOfIdentityNumbers() {

@@ -22,6 +22,7 @@ import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.PackManifest;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.UserTaskService;
@@ -35,9 +36,13 @@ import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the shipped packs that keep books. */
 class AccountPacksTest {
@@ -58,6 +63,22 @@ class AccountPacksTest {
 
     @AutoClose
     private static final EngineNode NODE = startDemo();
+
+    static Stream<Named<ModelFiles>> packs() {
+        return ShippedPacks.available().stream()
+                .filter(pack -> manifest(pack).modules().indexOf("accounts") == 0)
+                .map(pack -> Named.of(manifest(pack).process(), pack));
+    }
+
+    private static PackManifest manifest(ModelFiles pack) {
+        return pack.manifest().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @MethodSource("packs")
+    void scenariosPassWithAWitnessAndReachEveryStepAndRule(ModelFiles pack) {
+        PackScenarioRunner.assertCovered(pack);
+    }
 
     /** Scenarios see every variable, so they cannot show what the case page reveals. */
     @Test

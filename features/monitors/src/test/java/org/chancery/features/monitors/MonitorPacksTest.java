@@ -2,31 +2,30 @@ package org.chancery.features.monitors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.rules.LegalClock;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks faulty copies of a shipped pack that has monitors. */
+/** Runs the shipped packs that have monitors, and checks faulty copies of one. */
 class MonitorPacksTest {
 
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
-    private static final LegalClock LEGAL = LegalClock.china();
     private static final ModelFiles PACK = ShippedPacks.files("industrial-fund");
 
     @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
-            CLOCK, ShippedPacks.bundlesFor("monitors", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
+    private static final OfflineWorkbench WORKBENCH = PackScenarioRunner.newWorkbench(PACK);
+
+    /** @param quietRows the rows that raise no alert, and so leave no trace */
+    @ParameterizedTest
+    @CsvSource({"industrial-fund, payment-otherwise round-trip-otherwise idle-otherwise", "budget-transparency, ''"})
+    void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name, String quietRows) {
+        PackScenarioRunner.assertCovered(ShippedPacks.files(name), quietRows);
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

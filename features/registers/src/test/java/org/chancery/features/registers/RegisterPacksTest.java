@@ -19,8 +19,11 @@ import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the shipped packs that keep registers. */
 class RegisterPacksTest {
@@ -32,6 +35,12 @@ class RegisterPacksTest {
 
     private static final String OWNER_ID = "650102199003074516";
     private static final String OTHER_ID = "430102198809120125";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"chain-governance", "land-register", "policy-publication", "staff-training"})
+    void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name) {
+        PackScenarioRunner.assertCovered(ShippedPacks.files(name));
+    }
 
     /** Scenarios see every variable, so they cannot show what the case page reveals. */
     @Test
