@@ -94,6 +94,8 @@
     <test.postgres.tags>database-fast &amp; ${test.tags}</test.postgres.tags>
     <!-- The features repeat tests on PostgreSQL only in the suites below, and otherwise start no JVM to look for any. -->
     <test.postgres.skip>true</test.postgres.skip>
+    <!-- Modules that have integration tests only in slow suites use this as skipITs, for the same reason. -->
+    <test.fast>true</test.fast>
     <test.reports>${maven.multiModuleProjectDirectory}/target/test-reports/${project.artifactId}</test.reports>
     <test.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.access>
   </properties>
@@ -500,6 +502,7 @@
       <properties>
         <!-- The tests of slow suites often wait, so a second JVM pays. -->
         <test.forks>2</test.forks>
+        <test.fast>false</test.fast>
         <test.tags>${suite}</test.tags>
         <test.postgres.tags>none() &amp; any()</test.postgres.tags>
       </properties>

@@ -15,6 +15,7 @@
     <start-class>org.chancery.cli.ChanceryCommand</start-class>
     <!-- The SBOM is slow to create, so only "./chancery dist" and its test ask for it. -->
     <cyclonedx.skip>true</cyclonedx.skip>
+    <skipITs>${test.fast}</skipITs>
   </properties>
 
   <dependencies>
@@ -116,6 +117,14 @@
     <dependency>
       <groupId>org.chancery</groupId>
       <artifactId>engine-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>console-app</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <classifier>pack-runner</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

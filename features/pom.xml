@@ -15,6 +15,7 @@
   <properties>
     <!-- Two features are tested at a time. A small one would spend more on starting a second JVM than it saves. -->
     <test.forks>1</test.forks>
+    <skipITs>${test.fast}</skipITs>
   </properties>
 
   <modules>

@@ -11,6 +11,10 @@
   <name>Chancery :: perf</name>
   <description>Benchmarks and fault runs; nothing depends on it.</description>
 
+  <properties>
+    <skipITs>${test.fast}</skipITs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>

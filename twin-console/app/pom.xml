@@ -287,6 +287,19 @@
               </excludes>
             </configuration>
           </execution>
+          <execution>
+            <!-- For the distribution, whose applications must not find TestTimeConfiguration among the fixtures. -->
+            <id>pack-runner</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <classifier>pack-runner</classifier>
+              <includes>
+                <include>**/PackScenarioRunner.class</include>
+              </includes>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

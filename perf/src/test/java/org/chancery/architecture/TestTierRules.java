@@ -38,6 +38,7 @@ import org.junit.platform.commons.annotation.Testable;
  *   <li>A test in the fast tier uses no expensive fixture, unless it has {@link KeepInFastTier}. Expensive are child
  *       processes, most {@link Tool}s, and the constructors and static methods of the classes that the caller names.
  *       Calls are followed from the test and its setup methods through the other test code.
+ *   <li>Where no exception is allowed, every {@code *IT} is in a suite, because Maven skips them in the fast tier.
  *   <li>A test is in at most one {@link Suite}.
  *   <li>A test is skipped only through {@link Requires}.
  * </ol>
@@ -90,7 +91,7 @@ final class TestTierRules {
             if (!type.getModifiers().contains(JavaModifier.ABSTRACT)) {
                 type.getAllMethods().stream()
                         .filter(method -> method.isMetaAnnotatedWith(Testable.class))
-                        .forEach(test -> checkTier(new TestCase(type, test), violations, exceptions));
+                        .forEach(test -> checkTier(new TestCase(type, test), maxExceptions, violations, exceptions));
             }
         }
         if (exceptions.size() > maxExceptions) {
@@ -108,13 +109,17 @@ final class TestTierRules {
                         violations.add(type.getName() + " uses " + target + ". Skip tests only with @Requires."));
     }
 
-    private void checkTier(TestCase test, Set<String> violations, Set<String> exceptions) {
+    private void checkTier(TestCase test, int maxExceptions, Set<String> violations, Set<String> exceptions) {
         SortedSet<String> suites = test.suites();
         if (suites.size() > 1) {
             violations.add(test + " is in the suites " + suites + ". Keep one tag.");
         }
         if (!suites.isEmpty()) {
             return;
+        }
+        if (maxExceptions == 0 && test.type().getName().matches(".*IT(\\$.*)?")) {
+            violations.add(test + " would not run, because the fast tier skips this module's integration tests."
+                    + " Add @Tag(Suite.…), or end the name of the class with Test.");
         }
         test.scopes()
                 .filter(scope -> scope.isAnnotatedWith(KeepInFastTier.class))

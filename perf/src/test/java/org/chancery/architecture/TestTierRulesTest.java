@@ -39,6 +39,12 @@ class TestTierRulesTest {
     }
 
     @Test
+    void integrationTestThatNoTierWouldRunIsReported() {
+        assertThat(violations(UntaggedIT.class, 1)).isEmpty();
+        assertThat(violations(UntaggedIT.class, 0)).singleElement().asString().contains("would not run");
+    }
+
+    @Test
     void testInTwoSuitesIsReported() {
         assertThat(violations(InTwoSuites.class, 0)).singleElement().asString().contains("[cluster, faults]");
     }
@@ -115,6 +121,11 @@ class TestTierRulesTest {
     private static final class InTwoSuites {
         @Test
         @Tag(Suite.FAULTS)
+        void test() {}
+    }
+
+    private static final class UntaggedIT {
+        @Test
         void test() {}
     }
 
