@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import org.chancery.features.city.twin.CityVocabulary;
 import org.chancery.features.city.twin.DeviceCommand;
 import org.chancery.features.city.twin.DeviceCommand.Stage;
 import org.chancery.features.city.twin.DeviceCommandService;
+import org.chancery.features.city.twin.KnowledgeGraph;
 import org.chancery.features.city.twin.ReadingQuality;
 import org.chancery.features.city.twin.SensorReading;
 import org.chancery.features.city.twin.TrafficForecastService;
@@ -28,7 +30,7 @@ import org.chancery.features.city.twin.TwinFixture;
 import org.chancery.features.city.twin.rdf.JenaKnowledgeGraph;
 
 /** The synthetic city in a real journal and graph. Its devices execute commands immediately unless set to fail. */
-final class CityJobFixture implements DeviceCommandService, TrafficForecastService, AutoCloseable {
+final class CityJobFixture implements KnowledgeGraph, DeviceCommandService, TrafficForecastService, AutoCloseable {
 
     static final String CORRIDOR = SyntheticCity.CORRIDOR;
 
@@ -47,17 +49,34 @@ final class CityJobFixture implements DeviceCommandService, TrafficForecastServi
             new Outcome(Plan.B, 375, 185, 330, 280),
             new Outcome(Plan.C, 300, 207, 300, 253));
 
-    private final JenaKnowledgeGraph graph;
+    private JenaKnowledgeGraph graph;
 
     CityJobFixture(Path directory, ManuallySetClock clock) {
         this.clock = clock;
         twin = TwinFixture.start(directory, clock);
         twin.describe(SyntheticCity.entities(1, 0));
-        graph = new JenaKnowledgeGraph(twin.journal(), twin.readModel());
+    }
+
+    /** Builds the graph on first use, because it takes longer than the rest of a test, and few tests need it. */
+    private synchronized KnowledgeGraph graph() {
+        if (graph == null) {
+            graph = new JenaKnowledgeGraph(twin.journal(), twin.readModel());
+        }
+        return graph;
+    }
+
+    @Override
+    public SortedMap<String, List<String>> findAffected(String id) {
+        return graph().findAffected(id);
+    }
+
+    @Override
+    public List<String> validate(CityEntity entity) {
+        return graph().validate(entity);
     }
 
     List<TwinJobHandler> handlers(CityServices services) {
-        return new CityJobHandlers(twin.journal(), twin.readModel(), graph, this, this, clock).createAll(services);
+        return new CityJobHandlers(twin.journal(), twin.readModel(), this, this, this, clock).createAll(services);
     }
 
     /** Returns the ids of the entities of this type that link to the given entity. */
@@ -164,7 +183,9 @@ final class CityJobFixture implements DeviceCommandService, TrafficForecastServi
 
     @Override
     public void close() throws Exception {
-        graph.close();
+        if (graph != null) {
+            graph.close();
+        }
         twin.close();
     }
 }
