@@ -6,6 +6,7 @@ import static org.chancery.engine.rest.RestServerFixture.json;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.integrity.OfflineAuditResult;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -107,7 +109,7 @@ class WorkerReportsTest {
     /** Returns the type, element and remaining retries of each transition in the newest record. */
     private List<String> lastTransitions() throws Exception {
         JsonNode record = JsonMapper.builderWithJackson2Defaults()
-.build()
+                .build()
                 .readTree(ledger.leaf(ledger.head().size() - 1).publicPart());
         assertThat(record.path("kind").asString()).isEqualTo("business");
         assertThat(record.at("/actor/org").asString()).isEqualTo("it");
