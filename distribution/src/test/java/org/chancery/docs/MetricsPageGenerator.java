@@ -56,7 +56,9 @@ final class MetricsPageGenerator {
             Optional.empty());
 
     /** Supplies a business calendar, without which the calendar metrics are not registered. */
-    private static final EngineConfig CONFIG = TestEngines.config(new EngineConfig.Database.H2(Path.of("never-opened")), ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock()));
+    private static final EngineConfig CONFIG = TestEngines.config(
+            new EngineConfig.Database.H2(Path.of("never-opened")),
+            ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, TestCalendar.legalClock()));
 
     private static final Map<Class<?>, Object> VALUES = Map.of(
             EngineConfig.class, CONFIG,

@@ -14,7 +14,12 @@ class TestTierArchitectureTest {
 
     /** @param directories a pattern for the directories that share a limit on {@code @KeepInFastTier} */
     @ParameterizedTest
-    @CsvSource({"ledger-raft, 4", "bpm-engine, 3", "twin-console/app, 2", "(?!ledger-raft/|bpm-engine/|twin-console/app/)[^/]+, 0"})
+    @CsvSource({
+        "ledger-raft, 4",
+        "bpm-engine, 3",
+        "twin-console/app, 2",
+        "(?!ledger-raft/|bpm-engine/|twin-console/app/)[^/]+, 0"
+    })
     void testsFollowTheTierRules(String directories, int maxExceptions) {
         JavaClasses tests =
                 RepositoryClasses.at(file -> file.matches("/" + directories + "/(.*/)?target/test-classes/.*")

@@ -127,7 +127,11 @@ public final class TestSummary {
                 .sorted(Comparator.comparingLong(measure).reversed())
                 .limit(CLASSES_SHOWN)
                 .forEach(cost -> out.printf(
-                        Locale.ROOT, "  %6.1f s %3d engines  %s%n", cost.cpuMillis() / 1e3, cost.engines(), cost.name()));
+                        Locale.ROOT,
+                        "  %6.1f s %3d engines  %s%n",
+                        cost.cpuMillis() / 1e3,
+                        cost.engines(),
+                        cost.name()));
     }
 
     private void printSkips(PrintStream out) {

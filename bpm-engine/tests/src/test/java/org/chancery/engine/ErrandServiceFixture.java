@@ -72,9 +72,7 @@ public final class ErrandServiceFixture {
     /** Starts a node without a job executor, so the test runs due jobs itself. */
     public static EngineNode start(Path directory, Ledger ledger) {
         return (EngineNode) EngineNode.start(
-                TestEngines.config(DatabaseFixture.in(directory), bundle()),
-                ledger,
-                new InMemorySubjectKeyStore());
+                TestEngines.config(DatabaseFixture.in(directory), bundle()), ledger, new InMemorySubjectKeyStore());
     }
 
     /** @param timeLimit the registrar's time limit, as an ISO 8601 duration */

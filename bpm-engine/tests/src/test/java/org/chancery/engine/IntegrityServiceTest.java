@@ -205,8 +205,7 @@ class IntegrityServiceTest {
     }
 
     private OfflineRepairResult repairOffline() {
-        EngineConfig config =
-                TestEngines.config(node.databaseConfig());
+        EngineConfig config = TestEngines.config(node.databaseConfig());
         return EngineNode.repairStopped(config.withDataDirectory(directory), node.ledger, REASON);
     }
 

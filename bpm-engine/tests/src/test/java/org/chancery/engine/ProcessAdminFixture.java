@@ -125,10 +125,7 @@ final class ProcessAdminFixture implements AutoCloseable {
     /** Starts the node without a job executor, so the test runs jobs itself. */
     void start() {
         ServiceBundle bundle = bundle(broken, name -> failure.get().apply(name));
-        engine = EngineNode.start(
-                TestEngines.config(node.databaseConfig(), bundle),
-                node.ledger,
-                node.keys);
+        engine = EngineNode.start(TestEngines.config(node.databaseConfig(), bundle), node.ledger, node.keys);
         checker = engine.newConformanceChecker();
         checkedLeaves = 0;
         findings.clear();

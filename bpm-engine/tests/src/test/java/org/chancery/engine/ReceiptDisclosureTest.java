@@ -51,10 +51,7 @@ class ReceiptDisclosureTest {
 
     @BeforeEach
     void submitAndDecide() {
-        engine = EngineNode.start(
-                TestEngines.licenceConfig("engine-1", DatabaseFixture.in(directory)),
-                ledger,
-                keys);
+        engine = EngineNode.start(TestEngines.licenceConfig("engine-1", DatabaseFixture.in(directory)), ledger, keys);
         number = engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), "r");
         String task = engine.tasks().inbox(AMR_LI).getFirst().id();
         engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant", "score", 7));

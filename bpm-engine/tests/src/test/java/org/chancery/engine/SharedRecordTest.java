@@ -106,9 +106,7 @@ class SharedRecordTest {
                         context -> context.setVariable(
                                 "turn", 1 + (long) context.variable("claim").orElseThrow())));
         engine = EngineNode.start(
-                TestEngines.config(DatabaseFixture.in(directory), bundle),
-                LEDGER,
-                new InMemorySubjectKeyStore());
+                TestEngines.config(DatabaseFixture.in(directory), bundle), LEDGER, new InMemorySubjectKeyStore());
         founderCase = submit(FOUNDER, "complaint", 1111);
         otherCase = submit(OTHER_APPLICANT, "complaint", 2222);
         submit(FOUNDER, "hearing", 3333);

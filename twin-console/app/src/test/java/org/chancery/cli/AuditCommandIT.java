@@ -87,7 +87,9 @@ class AuditCommandIT {
     private static long runAndSubmit(String key) {
         try (LedgerNode quorum = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", data))) {
             try (Engine engine = EngineNode.start(
-                    TestEngines.config(new EngineConfig.Database.H2(database().getParent()), new ServiceBundle("permit", resources(), Map.of())),
+                    TestEngines.config(
+                            new EngineConfig.Database.H2(database().getParent()),
+                            new ServiceBundle("permit", resources(), Map.of())),
                     quorum.ledger(),
                     quorum.subjectKeys())) {
                 // the first request is for keys, which a newly started group may not serve yet

@@ -100,7 +100,9 @@ class BackupCommandIT {
                 "permit.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
                 "apply.form", FORM.getBytes(StandardCharsets.UTF_8));
         return ShardedEngine.start(
-                TestEngines.config(new EngineConfig.Database.H2(data.resolve("engine/h2")), new ServiceBundle("permit", resources, Map.of()))
+                TestEngines.config(
+                                new EngineConfig.Database.H2(data.resolve("engine/h2")),
+                                new ServiceBundle("permit", resources, Map.of()))
                         .withDataDirectory(data.resolve("engine")),
                 quorum.ledger(),
                 quorum.subjectKeys());

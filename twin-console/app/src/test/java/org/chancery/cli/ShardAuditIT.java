@@ -63,8 +63,7 @@ class ShardAuditIT {
 
     private void runWithShards(String... names) throws IOException {
         EngineConfig.Database database = new EngineConfig.Database.H2(data.resolve("engine/h2"));
-        EngineConfig config = TestEngines.config(database)
-                .withDataDirectory(data.resolve("engine"));
+        EngineConfig config = TestEngines.config(database).withDataDirectory(data.resolve("engine"));
         try (DataDirectory directory = DataDirectory.acquire(data);
                 LedgerNode quorum =
                         LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", directory.path()));

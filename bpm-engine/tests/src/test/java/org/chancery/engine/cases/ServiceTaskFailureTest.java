@@ -59,10 +59,7 @@ class ServiceTaskFailureTest {
         ServiceBundle bundle = new ServiceBundle("failing", files, Map.of("work", context -> {
             throw new IllegalStateException("outer " + SECRET, new IllegalArgumentException(SECRET + " is no number"));
         }));
-        return EngineNode.start(
-                TestEngines.config(DatabaseFixture.in(directory), bundle),
-                ledger,
-                keys);
+        return EngineNode.start(TestEngines.config(DatabaseFixture.in(directory), bundle), ledger, keys);
     }
 
     @Test

@@ -72,7 +72,9 @@ class WorkerReportsTest {
                 "outside.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
                 "apply.form", FORM.getBytes(StandardCharsets.UTF_8));
         engine = EngineNode.start(
-                TestEngines.config(DatabaseFixture.in(directory.resolve("engine")), new ServiceBundle("outside", files, Map.of("work", context -> {}))),
+                TestEngines.config(
+                        DatabaseFixture.in(directory.resolve("engine")),
+                        new ServiceBundle("outside", files, Map.of("work", context -> {}))),
                 ledger,
                 keys);
         EngineRestEndpoint rest = EngineRestEndpoint.of(engine);

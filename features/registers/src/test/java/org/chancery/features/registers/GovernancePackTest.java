@@ -42,7 +42,8 @@ class GovernancePackTest {
     private final Actor proposer = PermitFixture.newApplicant();
 
     @AutoClose
-    private final Engine engine = TestEngines.start(new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(pack), Map.of(), false));
+    private final Engine engine = TestEngines.start(
+            new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(pack), Map.of(), false));
 
     @Test
     void motionNeedsARosterOneVoteEachAndARealChange() {

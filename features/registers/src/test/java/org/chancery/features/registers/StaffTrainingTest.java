@@ -68,7 +68,8 @@ class StaffTrainingTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        engine = TestEngines.start(StaffTrainingFixture.config("engine-1", directory, CLOCK).withTimers(MANUAL));
+        engine = TestEngines.start(
+                StaffTrainingFixture.config("engine-1", directory, CLOCK).withTimers(MANUAL));
         training = new StaffTrainingFixture(engine);
     }
 

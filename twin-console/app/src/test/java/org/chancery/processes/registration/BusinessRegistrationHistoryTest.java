@@ -25,7 +25,10 @@ class BusinessRegistrationHistoryTest {
     @Test
     void grantedCaseIsReproducedFromItsRecords() {
         LegalClock legal = LegalClock.china();
-        try (Engine engine = TestEngines.startInMemory(CLOCK, List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal)), StandardFieldChecks.all(CLOCK, legal))) {
+        try (Engine engine = TestEngines.startInMemory(
+                CLOCK,
+                List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal)),
+                StandardFieldChecks.all(CLOCK, legal))) {
             engine.cases().start(FOUNDER, "est", RegistrationCaseFixture.application("云杉有限公司"), "once");
             complete(engine, "amr", Map.of("registrarDecision", "grant"));
             complete(engine, "tax", RegistrationCaseFixture.APPROVALS.get("tax"));

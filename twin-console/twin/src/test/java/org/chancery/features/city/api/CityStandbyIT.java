@@ -28,7 +28,9 @@ class CityStandbyIT extends ThreeNodeFixture {
     @Override
     protected void start(int node) {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
-        EngineConfig config = TestEngines.licenceConfig("engine-" + node, new EngineConfig.Database.H2(directory(node).resolve("engine/h2")))
+        EngineConfig config = TestEngines.licenceConfig(
+                        "engine-" + node,
+                        new EngineConfig.Database.H2(directory(node).resolve("engine/h2")))
                 .withTimers(TestTimers.FAST);
         nodes.put(node, new Node(ledgerNode, EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())));
     }
