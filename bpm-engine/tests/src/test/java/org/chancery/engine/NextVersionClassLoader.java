@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.chancery.engine.operaton.ProcessEngineCount;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.SubjectKeyStore;
@@ -23,7 +24,7 @@ import org.chancery.ledger.SubjectKeyStore;
 /** Loads a second copy of the engine, with one more schema version and an Operaton that requires it. */
 final class NextVersionClassLoader extends URLClassLoader {
 
-    static final int VERSION = SchemaVersions.BUNDLED.latest() + 1;
+    static final int VERSION = SchemaVersions.of(SchemaModules.CORE).latest() + 1;
 
     /** The new table and columns are named so that they sort before all others. */
     private static final String CHANGES = """

@@ -109,6 +109,7 @@ import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.MessageDeclarations;
 import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.privacy.PublicReasonFormat;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -314,7 +315,7 @@ public final class EngineBootstrap {
         DefaultSideLedgerAdminService ledgers =
                 new DefaultSideLedgerAdminService(transactions, ledger.sideLedgers(), config.clock());
         SchemaUpgrader upgrades =
-                new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersion);
+                new SchemaUpgrader(transactions, config.clock(), ledger.messaging(), shard::mainVersions);
         searchIndexer.initialize(models.files());
         List<Runnable> leaderTasks = new ArrayList<>(List.of(
                 upgrades,
@@ -390,7 +391,7 @@ public final class EngineBootstrap {
                 tasks);
         registerCasework(context, rights, prefetcher);
         registerProcessAdmin(context, certifications);
-        EngineModules.implementing(ServiceExtension.class).forEach(module -> module.register(context));
+        EngineModules.implementing(ServiceExtension.class).forEach(module -> register(module, context, leaderTasks));
 
         return new Components(
                 services,
@@ -401,6 +402,19 @@ public final class EngineBootstrap {
                 // new models may call handlers that nodes on the previous release do not have
                 () -> upgrades.whenLatestActive(() -> deployServices(context)),
                 models);
+    }
+
+    /** The background tasks of a feature start once it is enabled. */
+    private static void register(ServiceExtension module, ModuleContext context, List<Runnable> leaderTasks) {
+        int first = leaderTasks.size();
+        module.register(context);
+        if (!EngineModules.isEnabled(module.id())) {
+            leaderTasks.subList(first, leaderTasks.size()).replaceAll(task -> () -> {
+                if (EngineModules.isEnabled(module.id())) {
+                    task.run();
+                }
+            });
+        }
     }
 
     private boolean isListed(TransactionRunner transactions, String source, String key) {

@@ -15,7 +15,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.bundle.RegisterStore;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.gate.ActiveSchemaVersion;
-import org.chancery.engine.rowimage.SchemaVersions;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
 import org.chancery.engine.spi.shard.LocalShard;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -84,14 +84,14 @@ public final class ShardContext implements LocalShard {
         return main().read(JurisdictionMap::read).byShard().keySet();
     }
 
-    /** Returns the main shard's schema version, which additional shards follow; empty for the main shard. */
-    public Optional<Integer> mainVersion() {
-        return isMain() ? Optional.empty() : Optional.of(replicas.main().read(ActiveSchemaVersion::of));
+    /** Returns the main shard's schema versions, which additional shards follow; empty for the main shard. */
+    public Optional<Map<String, Integer>> mainVersions() {
+        return isMain() ? Optional.empty() : Optional.of(replicas.main().read(ActiveSchemaVersion::all));
     }
 
-    /** Returns the schema version with which this shard's ledger starts. */
-    public int initialVersion() {
-        return mainVersion().orElse(SchemaVersions.BUNDLED.latest());
+    /** Returns the modules and schema versions with which this shard's ledger starts. */
+    public Map<String, Integer> initialVersions() {
+        return mainVersions().orElseGet(SchemaModules::latestVersions);
     }
 
     /** Applies shard-specific engine settings. Must be called last. */

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.chancery.engine.api.StartupException;
+import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.gate.LedgerRecordFactory;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.rowimage.GatedSchema;
@@ -94,7 +96,7 @@ final class LeafImageDecoder {
             }
             String kind = root.path("kind").asString("");
             if (kind.equals("schema") || kind.equals("genesis")) {
-                root.path("transitions").forEach(transition -> requireSupportedSchema(leaf, transition));
+                requireSupportedSchema(leaf, root);
             }
             return kind;
         } catch (IOException | JacksonException e) {
@@ -102,12 +104,42 @@ final class LeafImageDecoder {
         }
     }
 
-    private static void requireSupportedSchema(Leaf leaf, JsonNode transition) {
-        int version = transition.path("to").asInt(0);
-        if (transition.has("to")
-                && !SchemaVersions.BUNDLED.supports(
-                        version, transition.path("hash").asString(""))) {
-            throw LedgerDivergenceException.unknownSchema(leaf.index(), version);
+    /** Returns the modules of which a record of kind {@code schema} activates a version; none for other kinds. */
+    static List<String> readUpgradedModules(Leaf leaf) {
+        try {
+            JsonNode root = JSON.readTree(leaf.publicPart());
+            return root.path("kind").asString("").equals("schema")
+                    ? root.findValues("module").stream().map(JsonNode::asString).toList()
+                    : List.of();
+        } catch (JacksonException e) {
+            throw LedgerDivergenceException.unreadable(leaf.index(), e);
+        }
+    }
+
+    private static void requireSupportedSchema(Leaf leaf, JsonNode record) {
+        List<String> modules = new ArrayList<>();
+        List<JsonNode> changes = new ArrayList<>();
+        for (JsonNode transition : record.path("transitions")) {
+            if (transition.has("module")) {
+                changes.add(transition);
+            } else if (transition.has("modules")) {
+                transition.get("modules").forEach(changes::add);
+            } else if (transition.path("type").asString("").equals("schema-created")) {
+                modules.addAll(ActiveSchemaVersion.UNRECORDED_FEATURES);
+            }
+        }
+        changes.forEach(change -> modules.add(change.path("module").asString("")));
+        try {
+            ActiveSchemaVersion.requireListed(modules);
+        } catch (StartupException missing) {
+            throw LedgerDivergenceException.missingFeature(leaf.index(), missing);
+        }
+        for (JsonNode change : changes) {
+            String module = change.path("module").asString("");
+            int version = change.path("to").asInt(0);
+            if (!SchemaVersions.of(module).supports(version, change.path("hash").asString(""))) {
+                throw LedgerDivergenceException.unknownSchema(leaf.index(), module, version);
+            }
         }
     }
 

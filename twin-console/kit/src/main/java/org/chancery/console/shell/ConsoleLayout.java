@@ -15,6 +15,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 
@@ -30,7 +31,8 @@ public class ConsoleLayout extends AppLayout {
             Engine engine,
             ShardRegistry shards,
             UiChangeBroadcaster live,
-            List<ConsoleModule> modules) {
+            List<ConsoleModule> listed) {
+        List<ConsoleModule> modules = EngineModules.withoutPending(listed);
         this.session = session;
         UserAccount account = CurrentUser.get().account();
         setPrimarySection(Section.NAVBAR);

@@ -25,6 +25,7 @@ import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.portal.ServiceDirectory.Listing;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.transparency.PublicCaseService;
 import org.jsoup.nodes.Element;
 import org.springframework.beans.factory.ObjectProvider;
@@ -173,7 +174,7 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
         for (String key : List.of("guide.where", "guide.hours", "guide.contact")) {
             listing.text(key).ifPresent(text -> facts.add(Map.entry(page.t(key), text)));
         }
-        modules.orderedStream()
+        EngineModules.withoutPending(modules.orderedStream().toList())
                 .forEach(module ->
                         facts.addAll(module.guideFacts(listing.service().key(), page)));
         return facts;

@@ -18,6 +18,7 @@ import org.chancery.console.page.PortalModule.Link;
 import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.portal.ServiceDirectory.Listing;
 import org.chancery.console.shell.StatisticsFormatter;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.transparency.PublicCaseService;
 import org.chancery.engine.api.transparency.PublicCaseService.Performance;
 import org.jsoup.nodes.Element;
@@ -40,7 +41,7 @@ record TransparencyController(PortalRenderer portal, ServiceDirectory directory,
                         .add(links(
                                 page,
                                 Stream.concat(
-                                        modules.orderedStream().flatMap(module -> module.checkLinks().stream()),
+                                        enabledModules().flatMap(module -> module.checkLinks().stream()),
                                         Stream.of(new Link("portal.receipt", "verify"))))));
     }
 
@@ -53,8 +54,12 @@ record TransparencyController(PortalRenderer portal, ServiceDirectory directory,
                                 page,
                                 Stream.concat(
                                         Stream.of(new Link("performance.title", "transparency/performance")),
-                                        modules.orderedStream()
+                                        enabledModules()
                                                 .flatMap(module -> module.transparencyLinks().stream())))));
+    }
+
+    private Stream<PortalModule> enabledModules() {
+        return EngineModules.withoutPending(modules.orderedStream().toList()).stream();
     }
 
     private static Element links(HtmlPage page, Stream<Link> links) {

@@ -26,6 +26,7 @@ import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.workbench.BacktestService;
 import org.chancery.engine.api.workbench.BacktestService.Run;
 
@@ -47,7 +48,7 @@ public class BacktestView extends AbstractDraftView {
     public BacktestView(WorkbenchContext context, Clock clock, List<ConsoleModule> modules) {
         super(DraftTab.BACKTEST, context);
         this.clock = clock;
-        this.modules = modules;
+        this.modules = EngineModules.withoutPending(modules);
         Paragraph lead = Widgets.styled(new Paragraph(t("backtest.lead")), "backtest-lead");
         Div method = new Div();
         Stream.of("taken", "verdicts", "assumed", "which", "limits")

@@ -40,6 +40,7 @@ import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.api.task.UserTaskService;
@@ -120,7 +121,9 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
         this.modulePanels =
-                modules.stream().flatMap(module -> module.casePanels().stream()).toList();
+                EngineModules.withoutPending(modules).stream()
+                        .flatMap(module -> module.casePanels().stream())
+                        .toList();
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");

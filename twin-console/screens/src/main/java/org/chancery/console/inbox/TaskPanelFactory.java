@@ -16,6 +16,7 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.task.UserTaskService;
 
@@ -71,7 +72,7 @@ public final class TaskPanelFactory {
     }
 
     List<Component> modulePanels(String caseNumber) {
-        return modules.stream()
+        return EngineModules.withoutPending(modules).stream()
                 .flatMap(module -> module.taskPanels(caseNumber).stream())
                 .toList();
     }

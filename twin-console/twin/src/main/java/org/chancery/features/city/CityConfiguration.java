@@ -5,7 +5,9 @@ import org.chancery.console.account.AccountStore;
 import org.chancery.console.privacy.ErasureFormatter;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.engine.api.StartupException;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.city.api.CityServices;
 import org.chancery.features.city.console.households.HouseholdErasureSource;
@@ -38,6 +40,10 @@ class CityConfiguration {
             AccountStore accounts,
             ObjectProvider<CitySimulator.Factory> simulator,
             Clock clock) {
+        if (!EngineModules.isEnabled("city")) {
+            throw new StartupException("The cluster has not enabled the feature city yet. Start without --city"
+                    + " (chancery.city.enabled), have two administrators enable the feature, and then start the twin.");
+        }
         CitySettingsStore.save(dataDirectory.path(), city);
         TwinConfig config = new TwinConfig(dataDirectory.path().resolve("twin"), clock)
                 .withIngest(broker.toIngestConfig())

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Properties;
 import org.chancery.engine.api.StartupException;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.startup.DataDirectory;
 import org.chancery.startup.DataDirectoryMode;
 import org.springframework.boot.WebApplicationType;
@@ -61,6 +62,10 @@ final class CitySettingsStore implements ApplicationListener<ApplicationEnvironm
             environment.getPropertySources().addLast(new PropertiesPropertySource(file.toString(), stored));
         }
         CityProperties city = Binder.get(environment).bindOrCreate("chancery.city", CityProperties.class);
+        if (city.enabled() && !EngineModules.isListed("city")) {
+            throw new StartupException("The city twin needs the feature city. Nothing was started; add it to"
+                    + " chancery.features, or leave out --city (chancery.city.enabled).");
+        }
         if (city.simulated() && DataDirectoryMode.of(environment) != DataDirectoryMode.DEMO) {
             throw new SimulationNotAllowedException();
         }

@@ -22,9 +22,9 @@ public interface CaseExtension extends EngineModule {
         Optional<Object> variable(String name);
     }
 
-    /** Returns the installed modules with this extension. */
+    /** Returns the enabled modules with this extension. */
     static List<CaseExtension> installed() {
-        return EngineModules.implementing(CaseExtension.class);
+        return EngineModules.enabled(CaseExtension.class);
     }
 
     /** Returns the module's tables whose rows are archived with their case. */

@@ -1,1 +1,0 @@
-import '@vaadin/progress-bar/src/vaadin-progress-bar.js';

@@ -1,1 +1,0 @@
-import 'Frontend/diagram/chancery-diagram.js';

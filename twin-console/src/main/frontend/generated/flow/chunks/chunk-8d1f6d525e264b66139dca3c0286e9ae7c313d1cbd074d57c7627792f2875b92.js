@@ -1,2 +1,0 @@
-import 'Frontend/form/chancery-form.js';
-import 'Frontend/form/typed-input.js';
