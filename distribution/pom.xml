@@ -15,6 +15,7 @@
     <start-class>org.chancery.cli.ChanceryCommand</start-class>
     <!-- The SBOM is slow to create, so only "./chancery dist" and its test ask for it. -->
     <cyclonedx.skip>true</cyclonedx.skip>
+    <skipITs>${test.fast}</skipITs>
     <graaljs.groups>org.graalvm.js,org.graalvm.polyglot,org.graalvm.regex,org.graalvm.sdk,org.graalvm.shadowed,org.graalvm.truffle</graaljs.groups>
   </properties>
 
@@ -117,6 +118,14 @@
     <dependency>
       <groupId>org.chancery</groupId>
       <artifactId>engine-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>console-app</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <classifier>pack-runner</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -15,6 +15,7 @@
   <properties>
     <!-- Two features are tested at a time. A small one would spend more on starting a second JVM than it saves. -->
     <test.forks>1</test.forks>
+    <skipITs>${test.fast}</skipITs>
   </properties>
 
   <modules>
@@ -124,6 +125,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <skip>${test.postgres.skip}</skip>
               <groups>${test.postgres.tags}</groups>
               <excludedGroups>h2-only</excludedGroups>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

@@ -11,6 +11,10 @@
   <name>Chancery :: perf</name>
   <description>Benchmarks and fault runs; nothing depends on it.</description>
 
+  <properties>
+    <skipITs>${test.fast}</skipITs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
@@ -195,6 +199,14 @@
           <artifactId>console-kit</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- The architecture rules read the compiled tests of all modules. -->
+      <groupId>org.chancery</groupId>
+      <artifactId>engine-tests</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>

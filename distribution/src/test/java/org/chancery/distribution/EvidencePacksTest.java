@@ -1,26 +1,15 @@
 package org.chancery.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.spi.scenario.ScenarioActors;
-import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.features.attestations.SimulatedDevice;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.rules.LegalClock;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.chancery.testkit.GeneratedPage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,15 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the shipped packs that use signatures and endorsements. No feature's own tests have all their modules. */
 class EvidencePacksTest {
 
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
-    private static final LegalClock LEGAL = LegalClock.china();
-
     @ParameterizedTest
     @ValueSource(strings = {"judicial-evidence", "cross-border-endorsement"})
     void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name) {
-        ScenarioService.Report report = assertPasses(ShippedPacks.files(name));
-
-        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
+        PackScenarioRunner.assertCovered(ShippedPacks.files(name));
     }
 
     @Test
@@ -70,24 +54,6 @@ class EvidencePacksTest {
                                 .toFile(),
                         UTF_8));
 
-        assertPasses(ModelFiles.of(files));
-    }
-
-    private static ScenarioService.Report assertPasses(ModelFiles pack) {
-        List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
-        List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
-        others.add(ShippedPacks.files("service-rating")); // the module ratings requires it
-        try (OfflineWorkbench workbench =
-                new OfflineWorkbench(CLOCK, bundle, StandardFieldChecks.all(CLOCK, LEGAL), others)) {
-            assertThat(workbench.check(pack).errors()).isEmpty();
-            ScenarioService.Report report = workbench.test(pack, Locale.ENGLISH, result -> {});
-            assertThat(report.results())
-                    .isNotEmpty()
-                    .filteredOn(result -> result.failure().isPresent())
-                    .extracting(
-                            result -> result.file() + ": " + result.failure().orElseThrow())
-                    .isEmpty();
-            return report;
-        }
+        PackScenarioRunner.assertPasses(ModelFiles.of(files));
     }
 }

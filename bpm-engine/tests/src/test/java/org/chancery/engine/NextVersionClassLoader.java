@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.chancery.engine.operaton.ProcessEngineCount;
 import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.ledger.Ledger;
@@ -108,7 +109,9 @@ final class NextVersionClassLoader extends URLClassLoader {
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         // H2 is shared and has one journaled file system per JVM; a second copy would replace it
-        boolean shared = name.equals(VersionedNode.class.getName()) || name.startsWith("org.chancery.engine.h2.");
+        boolean shared = name.equals(VersionedNode.class.getName())
+                || name.equals(ProcessEngineCount.class.getName())
+                || name.startsWith("org.chancery.engine.h2.");
         if (!name.startsWith("org.chancery.engine.") || shared) {
             return super.loadClass(name, resolve);
         }

@@ -15,6 +15,7 @@ import org.chancery.engine.scripting.CaseValueSerializer;
 import org.chancery.engine.scripting.CommandBudget;
 import org.chancery.engine.scripting.DmnEngineAdapter;
 import org.chancery.engine.scripting.FeelScriptingEnvironment;
+import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
@@ -61,6 +62,12 @@ public final class SharedMappingsEngineConfiguration extends StandaloneProcessEn
         unused.setDataSource(new UnpooledDataSource());
         unused.initTransactionFactory();
         unused.initSqlSessionFactory();
+    }
+
+    @Override
+    public ProcessEngine buildProcessEngine() {
+        ProcessEngineCount.increment();
+        return super.buildProcessEngine();
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,19 +26,17 @@ import org.chancery.engine.api.model.PackManifest;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.api.workbench.ScenarioService;
-import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.scenario.ScenarioPlayer;
 import org.chancery.engine.spi.scenario.ScenarioActors;
-import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.features.accounts.bank.SimulatedBank;
 import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.chancery.rules.LegalClock;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Named;
@@ -65,9 +62,6 @@ class AccountPacksTest {
     private static final String BUYER_ACCOUNT = "6200000000000001";
 
     @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(CLOCK, BUNDLES, CHECKS, NEEDED);
-
-    @AutoClose
     private static final EngineNode NODE = startDemo();
 
     static Stream<Named<ModelFiles>> packs() {
@@ -83,15 +77,7 @@ class AccountPacksTest {
     @ParameterizedTest
     @MethodSource("packs")
     void scenariosPassWithAWitnessAndReachEveryStepAndRule(ModelFiles pack) {
-        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
-
-        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
+        PackScenarioRunner.assertCovered(pack);
     }
 
     /** Scenarios see every variable, so they cannot show what the case page reveals. */
@@ -204,7 +190,7 @@ class AccountPacksTest {
                 .toList();
         EngineConfig config =
                 new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, services, CHECKS, false);
-        EngineNode engine = (EngineNode) EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
+        EngineNode engine = TestEngines.start(config);
         engine.service(OfficeService.class).configure(OfficeService.Settings.builtIn("https://office.example"));
         SimulatedBank bank = new SimulatedBank(CLOCK, order -> true, Optional.empty());
         engine.register(SimulatedBankService.class, shard -> () -> bank);

@@ -2,19 +2,12 @@ package org.chancery.features.monitors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.rules.LegalClock;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,30 +15,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the shipped packs that have monitors, and checks faulty copies of one. */
 class MonitorPacksTest {
 
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
-    private static final LegalClock LEGAL = LegalClock.china();
     private static final ModelFiles PACK = ShippedPacks.files("industrial-fund");
 
     @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
-            CLOCK, ShippedPacks.bundlesFor("monitors", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
+    private static final OfflineWorkbench WORKBENCH = PackScenarioRunner.newWorkbench(PACK);
 
+    /** @param quietRows the rows that raise no alert, and so leave no trace */
     @ParameterizedTest
     @CsvSource({"industrial-fund, payment-otherwise round-trip-otherwise idle-otherwise", "budget-transparency, ''"})
     void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name, String quietRows) {
-        ModelFiles pack = ShippedPacks.files(name);
-        assertThat(WORKBENCH.check(pack).errors()).isEmpty();
-        ScenarioService.Report report = WORKBENCH.test(pack, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reachable().parts())
-                .filteredOn(part -> !report.reached().parts().contains(part))
-                .as("only the rows that raise no alert leave no trace")
-                .extracting(part -> part.id())
-                .containsExactlyInAnyOrder(quietRows.isEmpty() ? new String[0] : quietRows.split(" "));
+        PackScenarioRunner.assertCovered(ShippedPacks.files(name), quietRows);
     }
 
     @ParameterizedTest

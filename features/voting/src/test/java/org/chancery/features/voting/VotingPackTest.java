@@ -2,19 +2,12 @@ package org.chancery.features.voting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
-import org.chancery.processes.StandardFieldChecks;
-import org.chancery.rules.LegalClock;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,24 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the pack {@code e-voting}, and checks faulty copies of it. */
 class VotingPackTest {
 
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
-    private static final LegalClock LEGAL = LegalClock.china();
     private static final ModelFiles PACK = ShippedPacks.files("e-voting");
 
     @AutoClose
-    private static final OfflineWorkbench WORKBENCH = new OfflineWorkbench(
-            CLOCK, ShippedPacks.bundlesFor("voting", LEGAL), StandardFieldChecks.all(CLOCK, LEGAL), List.of());
+    private static final OfflineWorkbench WORKBENCH = PackScenarioRunner.newWorkbench(PACK);
 
     @Test
     void scenariosPassWithAWitnessAndReachEveryStepAndRule() {
-        assertThat(WORKBENCH.check(PACK).errors()).isEmpty();
-        ScenarioService.Report report = WORKBENCH.test(PACK, Locale.ENGLISH, result -> {});
-
-        assertThat(report.results())
-                .isNotEmpty()
-                .allSatisfy(
-                        result -> assertThat(result.failure()).as(result.file()).isEmpty());
-        assertThat(report.reached().parts()).containsAll(report.reachable().parts());
+        PackScenarioRunner.assertCovered(PACK);
     }
 
     @ParameterizedTest
