@@ -50,13 +50,17 @@ class FeatureClusterIT {
             two.launch("all").awaitReady();
             assertThat(one.get("auditor", "/api/books").body()).contains("nodes.not-enabled");
             assertThat(one.showsElections()).isFalse();
-            assertThat(one.get("auditor", "/transparency").body()).contains("registers").doesNotContain("elections");
+            assertThat(one.get("auditor", "/transparency").body())
+                    .contains("registers")
+                    .doesNotContain("elections");
             one.registerCompany(); // access and ratings would write rows, which the gate rejects
-            assertThat(one.post("admin", PROPOSALS, Map.of("changes", List.of("enable monitors"))).body())
+            assertThat(one.post("admin", PROPOSALS, Map.of("changes", List.of("enable monitors")))
+                            .body())
                     .contains("nodes.feature-required");
 
             HttpResponse<String> proposal = one.post("admin", PROPOSALS, ENABLE_VOTING);
-            String confirmation = PROPOSALS + "/" + FeatureNodeProcess.succeed(proposal).path("number").asString() + "/confirm";
+            String confirmation = PROPOSALS + "/"
+                    + FeatureNodeProcess.succeed(proposal).path("number").asString() + "/confirm";
             FeatureNodeProcess.await()
                     .untilAsserted(() -> FeatureNodeProcess.succeed(three.post("admin2", confirmation, ENABLE_VOTING)));
             for (FeatureNodeProcess node : List.of(one, two, three)) {

@@ -89,14 +89,17 @@ class FeatureDeclarationsTest {
                 : List.of();
         return file -> switch (file.getKey().substring(file.getKey().lastIndexOf('.'))) {
             case ".bpmn" -> templates.stream().anyMatch(used -> file.getValue().contains("${" + used.name() + "}"));
-            case ".form" -> LOOKUP.matcher(file.getValue())
-                    .results()
-                    .map(lookup -> lookup.group(1).startsWith(PresentationService.LOOKUP) ? "attestations" : "registers")
-                    .anyMatch(feature.id()::equals);
+            case ".form" ->
+                LOOKUP.matcher(file.getValue())
+                        .results()
+                        .map(lookup ->
+                                lookup.group(1).startsWith(PresentationService.LOOKUP) ? "attestations" : "registers")
+                        .anyMatch(feature.id()::equals);
             case ModelFiles.SCENARIO ->
                 file.getValue()
                         .lines()
-                        .anyMatch(line -> sentences.stream().anyMatch(used -> used.matcher(line).matches()));
+                        .anyMatch(line -> sentences.stream()
+                                .anyMatch(used -> used.matcher(line).matches()));
             default -> feature.declarationSuffixes().stream().anyMatch(file.getKey()::endsWith);
         };
     }

@@ -63,8 +63,8 @@ public final class FeatureNodeProcess implements AutoCloseable {
     }
 
     private Process command(String features, String... arguments) throws IOException {
-        List<String> command = TestJvm.command(
-                ChanceryCommand.class, "-Xlog:class+load:file=" + file(".classes") + "::filecount=0");
+        List<String> command =
+                TestJvm.command(ChanceryCommand.class, "-Xlog:class+load:file=" + file(".classes") + "::filecount=0");
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data=" + data, "--set=chancery.features=" + features));
         settings.forEach(setting -> command.add("--set=" + setting));
@@ -113,7 +113,8 @@ public final class FeatureNodeProcess implements AutoCloseable {
         JsonCodec.parse(APPLICATION)
                 .properties()
                 .forEach(field -> form.put(field.getKey(), Map.of("value", field.getValue())));
-        String number = succeed(post("founder", "/engine-rest/process-definition/key/est/start", Map.of("variables", form)))
+        String number = succeed(
+                        post("founder", "/engine-rest/process-definition/key/est/start", Map.of("variables", form)))
                 .path("businessKey")
                 .asString();
         JsonNode task = await().until(
@@ -150,7 +151,9 @@ public final class FeatureNodeProcess implements AutoCloseable {
                     HttpRequest.newBuilder()
                             .header("Content-Type", "application/json")
                             .header("Idempotency-Key", UUID.randomUUID().toString())
-                            .header(NodeApiClient.NODE_TOKEN_HEADER, Files.readString(data.resolve("node.token")).strip())
+                            .header(
+                                    NodeApiClient.NODE_TOKEN_HEADER,
+                                    Files.readString(data.resolve("node.token")).strip())
                             .POST(HttpRequest.BodyPublishers.ofString(JsonCodec.write(body))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

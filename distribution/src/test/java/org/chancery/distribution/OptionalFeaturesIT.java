@@ -52,7 +52,8 @@ class OptionalFeaturesIT {
                     "chancery.database.url=" + server.url("node"),
                     "chancery.database.user=" + PostgresServer.USER,
                     "chancery.database.password=unused")) {
-                enableVotingLater(node, new EngineConfig.Database.Postgres(server.url("node"), PostgresServer.USER, ""));
+                enableVotingLater(
+                        node, new EngineConfig.Database.Postgres(server.url("node"), PostgresServer.USER, ""));
             }
         }
     }
@@ -106,7 +107,8 @@ class OptionalFeaturesIT {
                 .path("errors")
                 .valueStream()
                 .filter(error -> error.path("code").asString().equals("pack.module"))
-                .map(error -> error.path("resource").asString() + ": " + error.at("/details/name").asString())
+                .map(error -> error.path("resource").asString() + ": "
+                        + error.at("/details/name").asString())
                 .toList();
     }
 

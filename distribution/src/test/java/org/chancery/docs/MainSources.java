@@ -59,7 +59,8 @@ public final class MainSources {
         List<Path> modules = new ArrayList<>(List.of(parent));
         Matcher child = MODULE.matcher(Files.readString(parent.resolve("pom.xml")));
         while (child.find()) {
-            boolean optional = relativePath(parent).equals("features") || child.group(1).matches("twin|town");
+            boolean optional =
+                    relativePath(parent).equals("features") || child.group(1).matches("twin|town");
             if (!optional || isShipped(parent.resolve(child.group(1).split("/")[0]))) {
                 modules.addAll(modules(parent.resolve(child.group(1))));
             }

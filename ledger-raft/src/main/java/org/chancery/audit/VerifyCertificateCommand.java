@@ -77,8 +77,8 @@ final class VerifyCertificateCommand {
         if (model != ModelElementNames.NONE && !same) {
             out.println("  " + messages.format("certificate.other-model"));
         }
-        CertificateFindingFormatter formatter =
-                new CertificateFindingFormatter(messages, same ? model : ModelElementNames.NONE, zone);
+        CertificationFindingFormatter formatter =
+                new CertificationFindingFormatter(messages, same ? model : ModelElementNames.NONE, zone);
         genuine.certificates().stream()
                 .flatMap(one -> one.note().findings().stream())
                 .distinct()

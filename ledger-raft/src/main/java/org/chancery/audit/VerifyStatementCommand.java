@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.chancery.audit.attestation.ConformanceKeyParser;
-import org.chancery.audit.attestation.ConformanceNote;
+import org.chancery.audit.attestation.ConformanceStatementNote;
 import org.chancery.audit.attestation.ConformanceStatementVerifier;
 import org.chancery.audit.attestation.ConformanceStatementVerifier.Outcome;
 import org.chancery.audit.attestation.FindingListCodec;
@@ -37,7 +37,7 @@ final class VerifyStatementCommand {
     private static final int NOT_VALID = 1;
     private static final int HAS_FINDINGS = 3;
 
-    private static final byte[] HEADER = ConformanceNote.FIRST_LINE.getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] HEADER = ConformanceStatementNote.FIRST_LINE.getBytes(StandardCharsets.US_ASCII);
 
     private final VerifierMessages messages;
     private final PrintStream out;
@@ -91,7 +91,7 @@ final class VerifyStatementCommand {
     private String rejectionMessage(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Altered(String signer) -> messages.format("statement.altered", signer);
-            case Outcome.OtherList(ConformanceNote note) ->
+            case Outcome.OtherList(ConformanceStatementNote note) ->
                 messages.format("statement.other-list", note.deviations(), note.unchecked());
             case Outcome.UnknownSigner(String name) ->
                 messages.format("unknown", name) + "\n" + messages.format("statement.unknown");
@@ -103,7 +103,7 @@ final class VerifyStatementCommand {
     }
 
     private int printResult(Outcome.Genuine genuine, OptionalLong entry, ModelElementNames model) {
-        ConformanceNote note = genuine.note();
+        ConformanceStatementNote note = genuine.note();
         long size = note.head().size();
         boolean allConformant = note.deviations() + note.unchecked() == 0;
         out.println(messages.format(

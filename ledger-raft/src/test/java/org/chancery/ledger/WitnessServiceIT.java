@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import org.chancery.audit.attestation.ConformanceNote;
+import org.chancery.audit.attestation.ConformanceStatementNote;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.audit.conformance.ConformanceService;
@@ -87,7 +87,7 @@ class WitnessServiceIT {
             for (ConformanceStatement statement :
                     ConformanceService.of(ledger.witnesses()).conformanceStatements()) {
                 assertThat(statement.findings()).hasSize(2);
-                ConformanceNote note = ConformanceNote.parse(statement.note());
+                ConformanceStatementNote note = ConformanceStatementNote.parse(statement.note());
                 assertThat(note.isSignedBy(VerifierKey.parse(statement.verifierKey())))
                         .isTrue();
                 assertThat(note.matchesFindings(statement.findings())).isTrue();

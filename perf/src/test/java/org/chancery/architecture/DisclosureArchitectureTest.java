@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DisclosureArchitectureTest {
 
     private static final String DECRYPTION =
-            "(JointKey|PersonalFieldCipher|PersonalValueStore|Encrypted|EngineTransaction|EngineRuntime|DocumentContext|StoredParty|EntryKeys|VaultCipher|EncryptedColumn)\\.decrypt.*"
+            "(JointSubjectKey|PersonalFieldCipher|PersonalValueStore|Encrypted|EngineTransaction|EngineRuntime|DocumentContext|StoredParty|EntryKeys|VaultCipher|EncryptedColumn)\\.decrypt.*"
                     + "|PersonalFieldStore\\.findReadable|EntryVersion\\.read"
                     + "|PersonalFieldRepository\\.(findByCase|findAllRows|findListEntries|decryptAll)";
 
@@ -33,7 +33,7 @@ class DisclosureArchitectureTest {
 
     /** These show the office's own notes or sign-in data, or serve an offline audit. The tracker does not list such reads. */
     private static final String UNTRACKED = """
-            AccountRepository CommentStore DefaultEntryErasureService IncidentNoteStore LoginCipher PrivateValueReader""";
+            AccountRepository CommentStore DefaultEntryErasureService IncidentCommentStore LoginCipher PrivateValueReader""";
 
     @Test
     void onlyKnownClassesDecryptPersonalData() {

@@ -52,31 +52,31 @@ final class FeatureSelector implements ApplicationListener<ApplicationEnvironmen
         ConfigurableEnvironment environment = event.getEnvironment();
         Set<String> setting = readSetting(environment);
         if (event.getSpringApplication().getWebApplicationType() != WebApplicationType.NONE) {
-            event.getSpringApplication().addInitializers(context -> context.addApplicationListener(started -> {
-                if (started instanceof ApplicationStartedEvent) {
-                    save(DataDirectory.locate(environment), setting);
-                }
-            }));
+            event.getSpringApplication()
+                    .addInitializers(context -> context.addApplicationListener(started -> {
+                        if (started instanceof ApplicationStartedEvent) {
+                            save(DataDirectory.locate(environment), setting);
+                        }
+                    }));
         }
         List<EngineModule> installed = EngineModules.installedFeatures();
         EngineModules.select(
-                setting.equals(ALL)
-                        ? installed.stream().map(EngineModule::id).toList()
-                        : setting);
+                setting.equals(ALL) ? installed.stream().map(EngineModule::id).toList() : setting);
         List<String> hidden = installed.stream()
                 .filter(feature -> !EngineModules.isListed(feature.id()))
                 .map(feature -> feature.packageName() + ".")
                 .toList();
         if (!hidden.isEmpty()) {
-            String blocked = Stream.concat(Stream.ofNullable(environment.getProperty(BLOCKED_PACKAGES)), hidden.stream())
+            String blocked = Stream.concat(
+                            Stream.ofNullable(environment.getProperty(BLOCKED_PACKAGES)), hidden.stream())
                     .collect(Collectors.joining(","))
                     .replace('.', '/');
             environment
                     .getPropertySources()
                     .addFirst(new MapPropertySource("features", Map.of(BLOCKED_PACKAGES, blocked)));
             event.getSpringApplication()
-                    .addInitializers(context ->
-                            context.getBeanFactory().registerSingleton("hiddenFeatures", excluding(hidden)));
+                    .addInitializers(
+                            context -> context.getBeanFactory().registerSingleton("hiddenFeatures", excluding(hidden)));
         }
     }
 
@@ -88,13 +88,16 @@ final class FeatureSelector implements ApplicationListener<ApplicationEnvironmen
         Path directory = DataDirectory.locate(environment);
         if (Files.exists(directory.resolve(FILE))) {
             try {
-                Map<String, Object> saved = Map.of(SETTING, Files.readString(directory.resolve(FILE)).strip());
+                Map<String, Object> saved = Map.of(
+                        SETTING, Files.readString(directory.resolve(FILE)).strip());
                 environment.getPropertySources().addLast(new MapPropertySource(FILE, saved));
             } catch (IOException e) {
                 throw new DataDirectory.UnusableException(directory, e);
             }
         }
-        return Binder.get(environment).bindOrCreate("chancery", ChanceryProperties.class).features();
+        return Binder.get(environment)
+                .bindOrCreate("chancery", ChanceryProperties.class)
+                .features();
     }
 
     /** Writes only a changed list, because a node must be able to start on a full disk. */
@@ -105,7 +108,8 @@ final class FeatureSelector implements ApplicationListener<ApplicationEnvironmen
             if (setting.equals(ALL)) {
                 Files.deleteIfExists(file);
             } else if (!Files.exists(file) || !Files.readString(file).equals(text)) {
-                Path temporary = Files.writeString(directory.resolve(FILE + ".new"), text, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
+                Path temporary = Files.writeString(
+                        directory.resolve(FILE + ".new"), text, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
                 Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             }
         } catch (IOException e) {

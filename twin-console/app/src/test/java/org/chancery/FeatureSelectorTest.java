@@ -34,7 +34,8 @@ class FeatureSelectorTest {
     @Test
     void settingReplacesTheLastList() {
         FeatureSelector.save(data, Set.of("registers"));
-        assertThat(FeatureSelector.readSetting(settings().withProperty("chancery.features", "all"))).containsExactly("all");
+        assertThat(FeatureSelector.readSetting(settings().withProperty("chancery.features", "all")))
+                .containsExactly("all");
 
         FeatureSelector.save(data, Set.of("all"));
         assertThat(FeatureSelector.readSetting(settings())).containsExactly("all");

@@ -52,11 +52,11 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.gate.CommitFailpoints.Step;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.ErasureRepository;
-import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.spi.cases.CaseTable;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -187,7 +187,7 @@ class CaseArchiveTest {
         String number = archivedCase("a");
 
         transactions()
-                .run(connection -> new RegisterRepository(connection)
+                .run(connection -> new KeyValueRepository(connection)
                         .putIfAbsent(
                                 "titles",
                                 "first",

@@ -23,9 +23,9 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.operaton.CommandTransactionRunner;
-import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -152,7 +152,7 @@ class StateSnapshotTest {
                 for (long size = SNAPSHOT_INTERVAL;
                         size < 10 * SNAPSHOT_INTERVAL;
                         size += SNAPSHOT_INTERVAL) { // prevents the correct hash from being recorded
-                    new RegisterRepository(connection).putIfAbsent("state-hashed", String.valueOf(size), "false");
+                    new KeyValueRepository(connection).putIfAbsent("state-hashed", String.valueOf(size), "false");
                 }
                 return true;
             });
@@ -160,7 +160,7 @@ class StateSnapshotTest {
             long size = ledger.head().size() / SNAPSHOT_INTERVAL * SNAPSHOT_INTERVAL;
             awaitCondition("a snapshot", () -> !snapshots(1).isEmpty());
             transactions.run(connection -> {
-                new RegisterRepository(connection).putIfAbsent("lies", "a", "b");
+                new KeyValueRepository(connection).putIfAbsent("lies", "a", "b");
                 CaseEventRecorder.annotate(
                         connection,
                         new BusinessTransition("state-hashed", Instant.now())

@@ -21,7 +21,7 @@ public final class ConformanceStatementFactory {
 
     /** Creates the statement that was verified, together with its findings. */
     public static ConformanceStatement create(ConformanceStatementVerifier.Outcome.Genuine verified) {
-        ConformanceNote note = verified.note();
+        ConformanceStatementNote note = verified.note();
         VerifierKey key = verified.signer();
         List<ConformanceFinding> findings = verified.findings().orElseThrow();
         String text = note.note().render();

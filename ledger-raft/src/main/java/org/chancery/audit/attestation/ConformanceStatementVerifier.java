@@ -9,7 +9,7 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * Verifies a witness's conformance statement ({@link ConformanceNote}) and its findings offline. Any one trusted key
+ * Verifies a witness's conformance statement ({@link ConformanceStatementNote}) and its findings offline. Any one trusted key
  * may have signed it; other signatures are ignored.
  */
 public final class ConformanceStatementVerifier {
@@ -35,14 +35,14 @@ public final class ConformanceStatementVerifier {
          *
          * @param findings the list; empty if none was given
          */
-        record Genuine(VerifierKey signer, ConformanceNote note, Optional<List<ConformanceFinding>> findings)
+        record Genuine(VerifierKey signer, ConformanceStatementNote note, Optional<List<ConformanceFinding>> findings)
                 implements Outcome {}
 
         /** The statement was altered after signing. */
         record Altered(String signer) implements Outcome {}
 
         /** The findings differ from the signed list: one was added, removed, changed or moved. */
-        record OtherList(ConformanceNote note) implements Outcome {}
+        record OtherList(ConformanceStatementNote note) implements Outcome {}
 
         /** No trusted key signed it. */
         record UnknownSigner(String name) implements Outcome {}
@@ -53,7 +53,7 @@ public final class ConformanceStatementVerifier {
 
     /** @param findings the list as served; empty to verify only the statement */
     public Outcome verify(byte[] statement, Optional<byte[]> findings) {
-        ConformanceNote note;
+        ConformanceStatementNote note;
         try {
             note = parse(statement);
         } catch (MalformedTextException e) {
@@ -67,16 +67,17 @@ public final class ConformanceStatementVerifier {
         return new Outcome.UnknownSigner(note.note().signatures().getFirst().name());
     }
 
-    private static ConformanceNote parse(byte[] statement) throws MalformedTextException {
+    private static ConformanceStatementNote parse(byte[] statement) throws MalformedTextException {
         String text = CanonicalParser.text(statement, MAX_BYTES);
-        ConformanceNote note = ConformanceNote.parse(text);
+        ConformanceStatementNote note = ConformanceStatementNote.parse(text);
         if (!note.note().render().equals(text)) {
             throw new MalformedTextException(1, FormatError.NOT_A_STATEMENT); // not in canonical form
         }
         return note;
     }
 
-    private static Outcome verifyFindings(VerifierKey signer, ConformanceNote note, Optional<byte[]> findings) {
+    private static Outcome verifyFindings(
+            VerifierKey signer, ConformanceStatementNote note, Optional<byte[]> findings) {
         if (findings.isEmpty()) {
             return new Outcome.Genuine(signer, note, Optional.empty());
         }

@@ -26,7 +26,7 @@ public record FinalityProof(long leaf, String record, List<Confirmation> confirm
     /**
      * One witness's part of the proof.
      *
-     * @param statement its {@link ConformanceNote}, which it signs only for a tree that it has cosigned
+     * @param statement its {@link ConformanceStatementNote}, which it signs only for a tree that it has cosigned
      * @param findings the list that belongs to the statement
      * @param inclusion the RFC 9162 §2.1.3 proof of the record in that tree, in base64
      */

@@ -14,7 +14,7 @@ import org.chancery.ledger.TreeHead;
  * @param head the checked tree head, which the witness has also cosigned
  * @param at signing time
  * @param findings all deviations and unchecked entries in log order; never {@link ConformanceFinding.Conformant}
- * @param note the statement as a C2SP signed-note; see {@code org.chancery.audit.attestation.ConformanceNote}
+ * @param note the statement as a C2SP signed-note; see {@code org.chancery.audit.attestation.ConformanceStatementNote}
  * @param findingsText the published findings list, one per line
  * @param findingsDigest SHA-256 of that list's UTF-8 bytes, as included in the note
  */

@@ -9,8 +9,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.audit.attestation.ConformanceStatementFactory;
+import org.chancery.audit.attestation.ConformanceStatementNote;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.audit.conformance.ConformanceChecker;
@@ -295,7 +295,7 @@ public final class ConformanceAttestor implements AutoCloseable {
 
     private ConformanceStatement sign(TreeHead head, List<ConformanceFinding> findings) {
         Instant at = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        String text = ConformanceNote.text(origin, head, at, findings);
+        String text = ConformanceStatementNote.text(origin, head, at, findings);
         SignedNote note = key.signNote(text);
         return ConformanceStatementFactory.create(key.name(), verifierKey().text(), head, at, findings, note.render());
     }

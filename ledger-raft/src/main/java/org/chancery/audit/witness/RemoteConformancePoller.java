@@ -54,7 +54,7 @@ final class RemoteConformancePoller implements AutoCloseable {
     /** Consecutive polls without a newer statement although the log was ahead, by witness. */
     private final Map<String, Integer> stalledPolls = new ConcurrentHashMap<>();
 
-    private final Map<String, RemoteCertificateCache> certificates;
+    private final Map<String, RemoteCaseCertificateCache> certificates;
     private Optional<PublishedLog> published = Optional.empty();
     private boolean closed;
 
@@ -78,7 +78,7 @@ final class RemoteConformancePoller implements AutoCloseable {
         this.certificates = this.witnesses.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         one -> one.key().name(),
-                        one -> new RemoteCertificateCache(
+                        one -> new RemoteCaseCertificateCache(
                                 origin, one, new CaseCertificateStore(directoryFor(directory, one)))));
         this.witnesses.forEach(this::markPending);
         this.threads = this.witnesses.stream()
@@ -300,6 +300,6 @@ final class RemoteConformancePoller implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        certificates.values().forEach(RemoteCertificateCache::close);
+        certificates.values().forEach(RemoteCaseCertificateCache::close);
     }
 }

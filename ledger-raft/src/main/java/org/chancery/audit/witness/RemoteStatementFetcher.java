@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.audit.attestation.ConformanceStatementFactory;
+import org.chancery.audit.attestation.ConformanceStatementNote;
 import org.chancery.audit.attestation.ConformanceStatementVerifier;
 import org.chancery.audit.attestation.ConformanceStatementVerifier.Outcome;
 import org.chancery.audit.conformance.ConformanceStatement;
@@ -48,7 +48,7 @@ final class RemoteStatementFetcher {
                 .isPresent()) {
             return Optional.empty();
         }
-        ConformanceNote note =
+        ConformanceStatementNote note =
                 requireAuthentic(keys, statement, Optional.empty()).note();
         if (!note.origin().equals(origin)) {
             throw new RemoteWitnessException("it returned a statement about another log, " + note.origin());
@@ -65,7 +65,7 @@ final class RemoteStatementFetcher {
     }
 
     /** Detects a replayed statement, which could hide later findings. */
-    private static boolean isOlder(ConformanceNote note, ConformanceStatement known) {
+    private static boolean isOlder(ConformanceStatementNote note, ConformanceStatement known) {
         long growth = note.head().size() - known.head().size();
         return growth < 0 || growth == 0 && note.at().isBefore(known.at());
     }

@@ -36,7 +36,7 @@ public record ConformanceStatementFixture(FileSigningKey key) {
     }
 
     public String statement(long size, List<ConformanceFinding> findings) {
-        return sign(ConformanceNote.text(ORIGIN, head(size), AT, findings));
+        return sign(ConformanceStatementNote.text(ORIGIN, head(size), AT, findings));
     }
 
     public String sign(String text) {

@@ -107,7 +107,7 @@ class ForgedStatementsTest {
                 ConformanceStatementFixture.head(12),
                 ConformanceStatementFixture.AT);
         assertRejected("a checkpoint", signer.sign(checkpoint), list);
-        String innocent = ConformanceNote.text(
+        String innocent = ConformanceStatementNote.text(
                 ConformanceStatementFixture.ORIGIN,
                 ConformanceStatementFixture.head(12),
                 ConformanceStatementFixture.AT,

@@ -16,7 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.chancery.audit.attestation.CaseCertificateNote;
-import org.chancery.audit.attestation.ConformanceNote;
+import org.chancery.audit.attestation.ConformanceStatementNote;
 import org.chancery.audit.conformance.CaseStatement;
 import org.chancery.audit.conformance.CheckerStateStore;
 import org.chancery.audit.conformance.ConformanceChecker;
@@ -140,12 +140,12 @@ class ConformanceAttestorTest {
                         new ConformanceFinding.Deviation("case", 1, "Task", "skipped"),
                         new ConformanceFinding.Unchecked(3, "withheld"),
                         new ConformanceFinding.Unchecked(4, "the checker failed: IllegalStateException"));
-        ConformanceNote note = ConformanceNote.parse(attested.note());
+        ConformanceStatementNote note = ConformanceStatementNote.parse(attested.note());
         assertThat(note.head()).isEqualTo(new TreeHead(6, tree.root(6)));
         assertThat(note.matchesFindings(attested.findings())).isTrue();
         assertThat(note.isSignedBy(VerifierKey.parse(attested.verifierKey()))).isTrue();
         SignedNote text = note.note();
-        ConformanceNote innocent = ConformanceNote.parse(
+        ConformanceStatementNote innocent = ConformanceStatementNote.parse(
                 new SignedNote(text.text().replace("deviations 1", "deviations 0"), text.signatures()).render());
         assertThat(innocent.isSignedBy(VerifierKey.parse(attested.verifierKey())))
                 .isFalse();
@@ -154,7 +154,7 @@ class ConformanceAttestorTest {
     @Test
     void emptyLogIsConformant() throws Exception {
         attestor.attest(append(), log);
-        assertThat(ConformanceNote.parse(
+        assertThat(ConformanceStatementNote.parse(
                                 attestor.latestStatement().orElseThrow().note())
                         .deviations())
                 .isZero();

@@ -13,7 +13,7 @@ import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.audit.attestation.ConformanceNote;
+import org.chancery.audit.attestation.ConformanceStatementNote;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceCheckerFactory;
 import org.chancery.audit.conformance.ConformanceFinding;
@@ -98,7 +98,7 @@ class RemoteLogMonitorTest {
         log.growTo(700);
         ConformanceStatement statement = pollAndCheck().orElseThrow();
         assertThat(statement.findings()).containsExactly(new ConformanceFinding.Deviation("c", 5, "T", "no"));
-        ConformanceNote note = ConformanceNote.parse(statement.note());
+        ConformanceStatementNote note = ConformanceStatementNote.parse(statement.note());
         assertThat(note.isSignedBy(witness.attestationKey())).isTrue();
         assertThat(note.head()).isEqualTo(log.store().head());
         assertThat(note.matchesFindings(statement.findings())).isTrue();

@@ -17,7 +17,7 @@ import org.chancery.perf.faults.ChildJvms;
 
 /**
  * {@code ./chancery bench inbox [OPEN [CLOSED [SECONDS [DIR]]]]}: runs the whole application on H2, with three voters
- * and two witnesses, while Gatling simulates twenty clerks of one department ({@link InboxSimulation}).
+ * and two witnesses, while Gatling simulates twenty clerks of one department ({@link InboxLoadScenario}).
  *
  * <p>Loading the data takes longest, so a run reuses the tasks already in its directory.
  *
@@ -104,15 +104,15 @@ public record InboxBench(Path jar, List<String> jvmOptions, Path directory) {
                 "-Dgatling.data.enableAnalytics=false",
                 "-Dgatling.data.console.writePeriod=3600",
                 "-Dgatling.http.requestTimeout=300000",
-                "-D" + InboxSimulation.URL_PROPERTY + "=" + console.baseUrl(),
-                "-D" + InboxSimulation.OPEN_TASKS_PROPERTY + "=" + open,
-                "-D" + InboxSimulation.SECONDS_PROPERTY + "=" + seconds,
-                "-D" + InboxSimulation.REPORT_PROPERTY + "=" + report,
+                "-D" + InboxLoadScenario.URL_PROPERTY + "=" + console.baseUrl(),
+                "-D" + InboxLoadScenario.OPEN_TASKS_PROPERTY + "=" + open,
+                "-D" + InboxLoadScenario.SECONDS_PROPERTY + "=" + seconds,
+                "-D" + InboxLoadScenario.REPORT_PROPERTY + "=" + report,
                 "-cp",
                 ChildJvms.classPath(),
                 "io.gatling.app.Gatling",
                 "--simulation",
-                InboxSimulation.class.getName(),
+                InboxLoadScenario.class.getName(),
                 "--results-folder",
                 directory.resolve("gatling").toString(),
                 "--no-reports");

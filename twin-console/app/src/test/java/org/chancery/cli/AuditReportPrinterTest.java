@@ -63,7 +63,10 @@ class AuditReportPrinterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"audit.properties, audit_zh.properties", "/org/chancery/terminal/messages_en.properties, /org/chancery/terminal/messages_zh_CN.properties"})
+    @CsvSource({
+        "audit.properties, audit_zh.properties",
+        "/org/chancery/terminal/messages_en.properties, /org/chancery/terminal/messages_zh_CN.properties"
+    })
     void bothLanguagesHaveTheSameSentencesAndParameters(String inEnglish, String inChinese) throws IOException {
         Properties english = texts(inEnglish);
         Properties chinese = texts(inChinese);

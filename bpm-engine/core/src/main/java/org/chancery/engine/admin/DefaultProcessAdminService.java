@@ -34,7 +34,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
     private final DeploymentResourceCache files;
     private final RunningCaseOperations cases;
     private final IncidentOperations incidents;
-    private final IncidentNoteStore notes;
+    private final IncidentCommentStore notes;
     private final CaseVariableEditor variables;
     private final CaseModifier modifier;
     private final BatchCoordinator batches;
@@ -54,7 +54,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
         this.files = files;
         this.cases = new RunningCaseOperations(engine);
         this.incidents = new IncidentOperations(engine, config.clock());
-        this.notes = new IncidentNoteStore(transactions, keys, textValidator, config.clock());
+        this.notes = new IncidentCommentStore(transactions, keys, textValidator, config.clock());
         this.variables = new CaseVariableEditor(cases, files, new FormInputValidator(config.checks()));
         this.modifier = new CaseModifier(cases, files);
         this.batches = new BatchCoordinator(shard.name(), cases, files, config.clock());

@@ -22,7 +22,7 @@ import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseSubjectIds;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.ledger.SubjectKeyStore;
@@ -66,7 +66,7 @@ final class CaseFieldReader {
             String key = PersonalFieldRepository.fieldKey(field.name());
             Set<String> subjects = PersonalFieldRepository.findSubjects(rows, key);
             if (subjects.isEmpty() && variables.get(key) instanceof PersonalValue.Encrypted computed) {
-                subjects = JointKey.readSubjects(computed.ciphertext());
+                subjects = JointSubjectKey.readSubjects(computed.ciphertext());
             }
             if (field.value().isPresent() && !subjects.isEmpty()) {
                 shown.put(key, subjects);

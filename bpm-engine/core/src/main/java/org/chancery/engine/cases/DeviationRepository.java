@@ -11,7 +11,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseCertificationService.FindingRef;
 import org.chancery.engine.api.cases.CaseCertificationService.Person;
 import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.spi.record.RecordDigests;
 
 /**
@@ -27,11 +27,11 @@ final class DeviationRepository {
     private static final String REASONS = "chancery.deviation-grounds";
     private static final String CONFIRMED = "chancery.deviations-recorded";
 
-    private final RegisterRepository registers;
+    private final KeyValueRepository registers;
     private final String caseNumber;
 
     DeviationRepository(Connection connection, String caseNumber) {
-        this.registers = new RegisterRepository(connection);
+        this.registers = new KeyValueRepository(connection);
         this.caseNumber = caseNumber;
     }
 

@@ -7,7 +7,7 @@ import java.util.Date;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.EngineException;
-import org.chancery.engine.api.bundle.RegisterStore;
+import org.chancery.engine.api.bundle.KeyValueStore;
 import org.chancery.engine.api.bundle.ServiceTaskHandler;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.EngineConfig;
@@ -248,7 +248,7 @@ public final class ExecutionTaskContext implements ServiceTaskContext {
     }
 
     @Override
-    public RegisterStore registers() {
+    public KeyValueStore registers() {
         return shard.registers(
                 connection,
                 () -> CaseLifecycleListener.findCaseNumber(execution)

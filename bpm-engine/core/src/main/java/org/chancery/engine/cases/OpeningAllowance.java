@@ -3,7 +3,7 @@ package org.chancery.engine.cases;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 
 /**
  * Limits how many cases a case may open. The limit falls with each generation, so that cycles end (I10).
@@ -17,7 +17,7 @@ public record OpeningAllowance(int generation, int used) {
 
     public static OpeningAllowance find(Connection connection, String caseNumber) {
         Optional<String[]> row =
-                new RegisterRepository(connection).find(REGISTER, caseNumber).map(text -> text.split(" "));
+                new KeyValueRepository(connection).find(REGISTER, caseNumber).map(text -> text.split(" "));
         return row.map(parts -> new OpeningAllowance(Integer.parseInt(parts[0]), Integer.parseInt(parts[1])))
                 .orElse(new OpeningAllowance(0, 0));
     }
@@ -27,7 +27,7 @@ public record OpeningAllowance(int generation, int used) {
     }
 
     public void save(Connection connection, String caseNumber) {
-        RegisterRepository rows = new RegisterRepository(connection);
+        KeyValueRepository rows = new KeyValueRepository(connection);
         if (!rows.putIfAbsent(REGISTER, caseNumber, generation + " " + used)) {
             rows.replace(REGISTER, caseNumber, generation + " " + used);
         }

@@ -27,7 +27,7 @@ import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.disclosure.DataRequest.Channel;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 
 /**
  * Stores the documents of cases. The applicant may open all but those of parties, and a party only their own. Staff may
@@ -64,7 +64,7 @@ record CaseDocumentStore(
                 DataRequest.Reader.of(viewer.actor()),
                 channel,
                 viewer.file(),
-                Map.of(content ? "#document" : "#documentName", JointKey.readSubjects(row.encryptedLabel())));
+                Map.of(content ? "#document" : "#documentName", JointSubjectKey.readSubjects(row.encryptedLabel())));
         return session.request(request.withItem(content ? row.id() : "")).isEmpty()
                 ? document
                 : row.toRedactedDocument(State.HIDDEN);
@@ -122,7 +122,7 @@ record CaseDocumentStore(
         });
         Type type = validator.requireAllowedType(content);
         boolean scanned = validator.scan(number, content);
-        JointKey key = context.requireJointKey(persons);
+        JointSubjectKey key = context.requireJointKey(persons);
         String address = key.contentAddress(number, content);
         contents.store(actor, owner, number, address, key, content);
 
@@ -138,7 +138,7 @@ record CaseDocumentStore(
                 type,
                 content.length,
                 key.encrypt(encryptionContext(number, id), label),
-                JointKey.commitment(salt, content),
+                JointSubjectKey.commitment(salt, content),
                 scanned,
                 owner.personId(),
                 owner.organisation(),
@@ -195,7 +195,7 @@ record CaseDocumentStore(
     }
 
     static void verify(String id, String commitment, byte[] salt, byte[] content) {
-        if (!JointKey.commitment(salt, content).equals(commitment)) {
+        if (!JointSubjectKey.commitment(salt, content).equals(commitment)) {
             throw new EngineException.Failed(
                     "the document " + id + " does not match the commitment in its record", null);
         }

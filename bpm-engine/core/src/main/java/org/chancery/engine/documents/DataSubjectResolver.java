@@ -18,7 +18,7 @@ import org.chancery.engine.persistence.PersonalFieldRepository.DecryptedRow;
 import org.chancery.engine.spi.cases.CaseSubjectIds;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.ledger.SubjectKeyStore;
 
 /**
@@ -67,7 +67,7 @@ final class DataSubjectResolver {
 
     /** Returns the {@linkplain #selectable selectable} parties whose erasure makes this ciphertext unreadable. */
     List<Party> partiesOf(byte[] ciphertext) {
-        Set<String> persons = JointKey.readSubjects(ciphertext);
+        Set<String> persons = JointSubjectKey.readSubjects(ciphertext);
         return choices.entrySet().stream()
                 .filter(choice -> choice.getValue().stream().anyMatch(persons::contains))
                 .map(Map.Entry::getKey)

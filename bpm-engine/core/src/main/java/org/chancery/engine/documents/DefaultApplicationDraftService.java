@@ -15,7 +15,7 @@ import org.chancery.engine.api.identity.CommandIdContext;
 import org.chancery.engine.api.workbench.DraftService.Draft;
 import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.SubjectKeyStore;
 import tools.jackson.core.JacksonException;
@@ -70,7 +70,8 @@ public final class DefaultApplicationDraftService implements ApplicationDraftSer
                     newDrafts.acquire(actor.personId(), 1);
                     return "draft-" + UUID.randomUUID();
                 });
-        JointKey key = new JointKey(new CaseKeyProvider(context.keys()).getOrCreate(List.of(actor.personId(), keyId)));
+        JointSubjectKey key =
+                new JointSubjectKey(new CaseKeyProvider(context.keys()).getOrCreate(List.of(actor.personId(), keyId)));
         context.runAs(actor, commandId, connection -> {
             expire(connection, actor, service);
             Jdbc.update(connection, "delete from CH_APPLICATION_DRAFT where KEY_ID_ = ?", keyId);

@@ -21,7 +21,7 @@ import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.module.ServiceTaskContext;
 import org.chancery.engine.spi.module.ServiceTaskContext.Attachment;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -55,14 +55,15 @@ public record DocumentContentReader(
     }
 
     private Optional<Attachment> open(Connection connection, String number, DocumentRow row) {
-        return JointKey.decrypt(keys, CaseDocumentStore.encryptionContext(number, row.id()), row.encryptedLabel())
+        return JointSubjectKey.decrypt(
+                        keys, CaseDocumentStore.encryptionContext(number, row.id()), row.encryptedLabel())
                 .flatMap(label -> read(number, row.address(), findRecordIds(connection, number, row.address()))
                         .map(content -> {
                             CaseDocumentStore.verify(
                                     row.id(), row.commitment(), Arrays.copyOf(label, SALT_BYTES), content);
                             String name =
                                     new String(label, SALT_BYTES, label.length - SALT_BYTES, StandardCharsets.UTF_8);
-                            return new Attachment(name, JointKey.readSubjects(row.encryptedLabel()), content);
+                            return new Attachment(name, JointSubjectKey.readSubjects(row.encryptedLabel()), content);
                         }));
     }
 
@@ -73,8 +74,8 @@ public record DocumentContentReader(
     Optional<byte[]> read(String number, String address, List<UUID> records) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         for (int part = 0; part < records.size(); part++) {
-            Optional<byte[]> plain =
-                    JointKey.decrypt(keys, encryptionContext(number, address, part), readCiphertext(records.get(part)));
+            Optional<byte[]> plain = JointSubjectKey.decrypt(
+                    keys, encryptionContext(number, address, part), readCiphertext(records.get(part)));
             if (plain.isEmpty()) {
                 return Optional.empty();
             }

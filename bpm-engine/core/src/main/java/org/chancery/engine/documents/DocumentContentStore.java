@@ -14,7 +14,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.RecordId;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.Leaf;
@@ -35,7 +35,7 @@ record DocumentContentStore(
      *
      * @param owner the user whose access to the case counts
      */
-    void store(Actor actor, Actor owner, String number, String address, JointKey key, byte[] content) {
+    void store(Actor actor, Actor owner, String number, String address, JointSubjectKey key, byte[] content) {
         for (int part = 0; part * PART_BYTES < content.length; part++) {
             byte[] plain =
                     Arrays.copyOfRange(content, part * PART_BYTES, Math.min(content.length, (part + 1) * PART_BYTES));

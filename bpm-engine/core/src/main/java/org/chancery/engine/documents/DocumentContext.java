@@ -20,7 +20,7 @@ import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.ledger.SubjectKeyStore;
@@ -66,7 +66,7 @@ record DocumentContext(
     }
 
     /** @throws NotPermitted if {@link #jointKey} is empty */
-    JointKey requireJointKey(Collection<String> persons) {
+    JointSubjectKey requireJointKey(Collection<String> persons) {
         return jointKey(persons).orElseThrow(() -> new NotPermitted("person.erased", Map.of()));
     }
 
@@ -74,24 +74,26 @@ record DocumentContext(
      * Returns the joint key of the persons who are not erased. Call outside a transaction: creating a key waits for its
      * own quorum.
      */
-    Optional<JointKey> jointKey(Collection<String> persons) {
+    Optional<JointSubjectKey> jointKey(Collection<String> persons) {
         List<String> notErased =
                 persons.stream().filter(person -> !keys.isErased(person)).toList();
         if (notErased.isEmpty()) {
             return Optional.empty();
         }
         CaseKeyProvider caseKeys = new CaseKeyProvider(keys);
-        return Optional.of(new JointKey(
+        return Optional.of(new JointSubjectKey(
                 caseKeys.allExist(notErased) ? caseKeys.requireExisting(notErased) : caseKeys.getOrCreate(notErased)));
     }
 
     Optional<byte[]> decrypt(String associatedData, byte[] ciphertext) {
-        return JointKey.decrypt(keys, associatedData, ciphertext);
+        return JointSubjectKey.decrypt(keys, associatedData, ciphertext);
     }
 
     /** Returns the reason why {@link #decrypt} failed. */
     State unreadableState(byte[] ciphertext) {
-        return JointKey.readSubjects(ciphertext).stream().anyMatch(keys::isErased) ? State.ERASED : State.UNREADABLE;
+        return JointSubjectKey.readSubjects(ciphertext).stream().anyMatch(keys::isErased)
+                ? State.ERASED
+                : State.UNREADABLE;
     }
 
     /** Runs a transaction as the actor. If it changes anything, its record gets this id. */

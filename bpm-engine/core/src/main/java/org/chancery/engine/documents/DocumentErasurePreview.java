@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.api.erasure.ErasureService.AffectedDocument;
 import org.chancery.engine.persistence.CaseRepository;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.ledger.SubjectKeyStore;
 
@@ -44,7 +44,7 @@ public record DocumentErasurePreview(Connection connection, SubjectKeyStore keys
                         "select CIPHERTEXT_, BY_, ORG_, AT_ from " + table
                                 + " where CASE_NUMBER_ = ? and WITHDRAWN_AT_ is null",
                         row -> new Found(
-                                JointKey.readSubjects(row.getBytes(1)),
+                                JointSubjectKey.readSubjects(row.getBytes(1)),
                                 row.getString(2),
                                 row.getString(3),
                                 Instant.ofEpochMilli(row.getLong(4))),

@@ -13,7 +13,7 @@ import org.chancery.engine.spi.sql.Jdbc;
 /**
  * A row of {@code CH_DOCUMENT}.
  *
- * @param address the content address; see {@link JointKey#contentAddress}
+ * @param address the content address; see {@link JointSubjectKey#contentAddress}
  * @param encryptedLabel the commitment salt followed by the UTF-8 file name, encrypted
  */
 record DocumentRow(

@@ -19,7 +19,7 @@ import org.chancery.engine.persistence.PersonalFieldRepository.EncryptedRow;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormSchema;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.engine.spi.record.ParsedTransition;
@@ -101,7 +101,7 @@ public final class PrivateValueReader {
                 .ifPresent(personal -> variables.put(committed.name(), personal.value()));
         return variables.containsKey(committed.name())
                 || ciphertext.stream()
-                        .flatMap(bytes -> JointKey.readSubjects(bytes).stream())
+                        .flatMap(bytes -> JointSubjectKey.readSubjects(bytes).stream())
                         .anyMatch(keys::isErased);
     }
 

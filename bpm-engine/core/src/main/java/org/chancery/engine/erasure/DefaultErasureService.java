@@ -49,7 +49,7 @@ public final class DefaultErasureService implements ErasureService {
     private final ErasureHoldPolicy holds;
     private final CaseErasureExecutor executor;
     private final DisclosureGate disclosures;
-    private final ErasureCertificateFinder certificates;
+    private final ErasureReceiptFinder certificates;
 
     public DefaultErasureService(
             TransactionRunner transactions,
@@ -57,7 +57,7 @@ public final class DefaultErasureService implements ErasureService {
             SubjectKeyStore keys,
             Clock clock,
             CaseErasureExecutor executor,
-            ErasureCertificateFinder certificates,
+            ErasureReceiptFinder certificates,
             DisclosureGate disclosures) {
         this.disclosures = disclosures;
         this.transactions = transactions;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.ClusterNodeService.Step;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.ledger.MembershipChange;
 import org.chancery.ledger.SignedApproval;
 
@@ -23,10 +23,10 @@ final class MembershipChangeRepository {
     private static final String DECISIONS = "chancery.node-decisions";
     private static final String LISTS = "chancery.node-lists";
 
-    private final RegisterRepository registers;
+    private final KeyValueRepository registers;
 
     MembershipChangeRepository(Connection connection) {
-        this.registers = new RegisterRepository(connection);
+        this.registers = new KeyValueRepository(connection);
     }
 
     /** A proposed membership change. */

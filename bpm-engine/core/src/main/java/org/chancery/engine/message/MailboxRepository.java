@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.api.node.ShardRegistry;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.shard.JurisdictionMap;
 
 /** A shard's outbox and inbox, scoped to one transaction. Message content is stored only in the ledger. */
@@ -16,7 +16,7 @@ final class MailboxRepository {
     private static final String INBOX = "message-inbox";
     private static final String SEPARATOR = " ";
 
-    private final RegisterRepository rows;
+    private final KeyValueRepository rows;
 
     /**
      * @param sender the number of the sending case
@@ -33,7 +33,7 @@ final class MailboxRepository {
     }
 
     MailboxRepository(Connection connection) {
-        this.rows = new RegisterRepository(connection);
+        this.rows = new KeyValueRepository(connection);
     }
 
     void enqueue(Envelope envelope) {

@@ -10,6 +10,7 @@ import org.chancery.engine.api.account.OrganisationService;
 import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.erasure.LegalHoldRepository;
 import org.chancery.engine.gate.GateTransaction;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseLeafRepository;
@@ -18,7 +19,6 @@ import org.chancery.engine.persistence.ErasureRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.persistence.TransactionCaseHistory;
-import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.spi.cases.CaseHistoryReader;
 import org.chancery.engine.spi.cases.CaseLeafIndex;
 import org.chancery.engine.spi.cases.CaseStore;
@@ -108,7 +108,7 @@ record DefaultEngineTransaction(Connection connection) implements EngineTransact
 
     @Override
     public long increment(String counter) {
-        return new RegisterRepository(connection).next(counter);
+        return new KeyValueRepository(connection).next(counter);
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.integrity.RowRestoration;
 import org.chancery.engine.cluster.RestorationService;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.privacy.PublicReasonFormat;
@@ -45,7 +45,7 @@ final class DefaultRestorationService implements RestorationService {
     private static boolean insertIfAbsent(
             Connection connection, RowRestoration restoration, String member, String value) {
         boolean inserted =
-                new RegisterRepository(connection).putIfAbsent(REGISTER, restoration.id(), restoration.node());
+                new KeyValueRepository(connection).putIfAbsent(REGISTER, restoration.id(), restoration.node());
         if (inserted) {
             CaseEventRecorder.annotate(connection, transition(restoration).with(member, value));
         }

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.SideLedgerAdminService;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.shard.DefaultShardCoordinator;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -56,7 +56,7 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
 
     private static boolean recordOnce(Connection connection, String name, BusinessTransition added) {
         boolean inserted =
-                new RegisterRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
+                new KeyValueRepository(connection).putIfAbsent(DefaultShardCoordinator.LEDGERS, name, "added");
         if (inserted) {
             CaseEventRecorder.annotate(connection, added);
         }
@@ -81,7 +81,7 @@ final class DefaultSideLedgerAdminService implements SideLedgerAdminService, Run
                 || Duration.between(lastAnchoredAt, now).compareTo(ANCHOR_INTERVAL) >= 0) {
             for (SideLedgerAnchor due : ledgers.pendingAnchors()) {
                 transactions.run(connection -> {
-                    long number = new RegisterRepository(connection).next("anchors of " + due.log());
+                    long number = new KeyValueRepository(connection).next("anchors of " + due.log());
                     CaseEventRecorder.annotate(connection, transition(SideLedgerAnchor.TYPE, due.toFields()));
                     return number;
                 });

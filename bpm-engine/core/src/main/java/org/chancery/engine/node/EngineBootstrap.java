@@ -65,7 +65,7 @@ import org.chancery.engine.documents.PersonalValueSession;
 import org.chancery.engine.documents.TaskDraftCleanupListener;
 import org.chancery.engine.erasure.CaseErasureExecutor;
 import org.chancery.engine.erasure.DefaultErasureService;
-import org.chancery.engine.erasure.ErasureCertificateFinder;
+import org.chancery.engine.erasure.ErasureReceiptFinder;
 import org.chancery.engine.flow.ControlFlowPlugin;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.inbox.CaseSearchIndexer;
@@ -342,7 +342,7 @@ public final class EngineBootstrap {
                 keys,
                 config.clock(),
                 erasureExecutor,
-                new ErasureCertificateFinder(ledger),
+                new ErasureReceiptFinder(ledger),
                 shard.disclosures());
 
         ServiceRegistry services = new ServiceRegistry();

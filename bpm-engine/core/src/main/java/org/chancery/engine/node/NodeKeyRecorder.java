@@ -1,7 +1,7 @@
 package org.chancery.engine.node;
 
 import java.sql.Connection;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -36,7 +36,7 @@ final class NodeKeyRecorder implements Runnable {
     }
 
     private boolean insertIfAbsent(Connection connection) {
-        boolean inserted = new RegisterRepository(connection).putIfAbsent(REGISTER, key.text(), node);
+        boolean inserted = new KeyValueRepository(connection).putIfAbsent(REGISTER, key.text(), node);
         if (inserted) {
             CaseEventRecorder.annotate(
                     connection,

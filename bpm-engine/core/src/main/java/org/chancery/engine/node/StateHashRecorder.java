@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.chancery.engine.api.integrity.StateHash;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -38,7 +38,7 @@ final class StateHashRecorder implements Runnable {
 
     private static boolean insertIfAbsent(Connection connection, StateHash state) {
         boolean inserted =
-                new RegisterRepository(connection).putIfAbsent(REGISTER, String.valueOf(state.size()), state.total());
+                new KeyValueRepository(connection).putIfAbsent(REGISTER, String.valueOf(state.size()), state.total());
         if (inserted) {
             CaseEventRecorder.annotate(
                     connection,

@@ -43,8 +43,8 @@ public record DecisionReevaluator(
         ZoneId zone = transactions.run(connection -> OfficeZone.current());
         FeelEvaluator feel = new FeelEvaluator(() -> zone);
         // Input parameters are local to their task, and end with its decisions.
-        SimulatedVariables variables = new SimulatedVariables(read -> {});
-        SimulatedVariables evaluation = variables.newChildScope();
+        ReplayedVariables variables = new ReplayedVariables(read -> {});
+        ReplayedVariables evaluation = variables.newChildScope();
         String mappedTask = "";
         List<DecisionReevaluation> results = new ArrayList<>();
         for (RecordedTransition entry : records.read(ledger, decryptor)) {
@@ -64,14 +64,14 @@ public record DecisionReevaluator(
     }
 
     private DecisionReevaluation reevaluate(
-            RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables, Visibility visibility) {
+            RecordedTransition entry, FeelEvaluator feel, ReplayedVariables variables, Visibility visibility) {
         String key = entry.members().path("decision").path("key").asString("");
         int version = entry.members().path("decision").path("version").asInt(0);
         String hash = entry.members().path("decision").path("model").asString("");
         Map<String, Object> recorded = entry.decisionValues();
         Optional<DmnDecision> table = loadFile(key, version, hash)
                 .map(file -> DmnModel.parse(file).decisions().get(key));
-        boolean intact = !recorded.containsValue(SimulatedVariables.UNKNOWN);
+        boolean intact = !recorded.containsValue(ReplayedVariables.UNKNOWN);
         Optional<DecisionOutcome> reevaluated = table.filter(
                         found -> intact && !entry.members().path("decision").has("personal"))
                 .flatMap(found -> decide(found, entry, feel, variables));
@@ -112,7 +112,7 @@ public record DecisionReevaluator(
     }
 
     private static Optional<DecisionOutcome> decide(
-            DmnDecision decision, RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables) {
+            DmnDecision decision, RecordedTransition entry, FeelEvaluator feel, ReplayedVariables variables) {
         Map<String, Object> recorded = entry.decisionValues();
         Instant time = Instant.parse(
                 entry.members().at("/decision/time").asString(entry.at().toString()));
@@ -172,7 +172,7 @@ public record DecisionReevaluator(
         }
 
         private State state(String path) {
-            if (recorded.get(path) == SimulatedVariables.UNKNOWN) {
+            if (recorded.get(path) == ReplayedVariables.UNKNOWN) {
                 return State.CHANGED;
             }
             if (!recorded.containsKey(path)) {

@@ -99,7 +99,7 @@ public record RecordedTransition(
         for (String name : committedNames()) {
             Object value = verifiedValues.containsKey(name)
                     ? parseVariable(verifiedValues.get(name))
-                    : SimulatedVariables.UNKNOWN;
+                    : ReplayedVariables.UNKNOWN;
             all.add(new StepEffect.Assigned(name, value, true));
         }
         return all;
@@ -107,7 +107,7 @@ public record RecordedTransition(
 
     private static Object parseVariable(String committed) {
         StoredVariable stored = StoredVariable.parse(committed);
-        return stored.isPersonal() ? SimulatedVariables.UNKNOWN : toSimulated(stored.value());
+        return stored.isPersonal() ? ReplayedVariables.UNKNOWN : toSimulated(stored.value());
     }
 
     private static Object toSimulated(Object value) {
@@ -132,7 +132,7 @@ public record RecordedTransition(
                     path,
                     verifiedValues.containsKey(path)
                             ? CaseValueCodec.read(verifiedValues.get(path))
-                            : SimulatedVariables.UNKNOWN);
+                            : ReplayedVariables.UNKNOWN);
         }
         return values;
     }
@@ -143,7 +143,7 @@ public record RecordedTransition(
         outcome.outputs().forEach((name, value) -> expected.put("outputs." + name, value));
         return decisionValues().entrySet().stream()
                 .filter(entry -> !entry.getKey().startsWith("inputs."))
-                .allMatch(entry -> entry.getValue() != SimulatedVariables.UNKNOWN
+                .allMatch(entry -> entry.getValue() != ReplayedVariables.UNKNOWN
                         && CaseValues.areEqual(entry.getValue(), expected.get(entry.getKey())));
     }
 

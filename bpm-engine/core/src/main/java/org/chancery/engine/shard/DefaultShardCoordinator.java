@@ -9,9 +9,9 @@ import java.util.Set;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.InvalidInput;
-import org.chancery.engine.api.bundle.RegisterStore;
+import org.chancery.engine.api.bundle.KeyValueStore;
 import org.chancery.engine.api.node.ShardRegistry;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -53,7 +53,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     private static boolean register(Connection connection, String name, List<String> codes, BusinessTransition added) {
         boolean first = isNew(connection, name, codes);
         if (first) {
-            new RegisterRepository(connection).putIfAbsent(LEDGERS, name, "added");
+            new KeyValueRepository(connection).putIfAbsent(LEDGERS, name, "added");
             JurisdictionMap.assign(connection, name, codes);
             CaseEventRecorder.annotate(connection, added);
         }
@@ -70,7 +70,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
             throw invalidName("shards.name");
         }
         if (name.equals(ShardRegistry.MAIN)
-                || new RegisterRepository(connection).find(LEDGERS, name).isPresent()) {
+                || new KeyValueRepository(connection).find(LEDGERS, name).isPresent()) {
             throw invalidName("shards.name-taken");
         }
         current.requireUnassigned(codes);
@@ -96,7 +96,8 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     @Override
     public boolean reserve(Holder holder, String register, String key, String value) {
         return transactions.run(connection -> {
-            MainShardRegisters registers = new MainShardRegisters(connection, shard.replicas(), Optional.of(holder));
+            MainShardKeyValueStore registers =
+                    new MainShardKeyValueStore(connection, shard.replicas(), Optional.of(holder));
             if (registers.isReserved(register, key, value)) {
                 return true;
             }
@@ -111,7 +112,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     @Override
     public long nextNumber(Holder holder, String counter, String ticket) {
         return transactions.run(connection -> {
-            RegisterRepository rows = new RegisterRepository(connection);
+            KeyValueRepository rows = new KeyValueRepository(connection);
             return rows.find(ALLOCATIONS, ticket).map(Long::valueOf).orElseGet(() -> {
                 long number = rows.next(counter);
                 if (!rows.putIfAbsent(ALLOCATIONS, ticket, Long.toString(number))) {
@@ -127,7 +128,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     public Optional<String> issue(Holder holder, String register, String prefix, String value, String ticket) {
         return transactions.run(
                 connection -> { // both calls join this transaction
-                    String key = RegisterStore.numberedKey(prefix, nextNumber(holder, register, ticket));
+                    String key = KeyValueStore.numberedKey(prefix, nextNumber(holder, register, ticket));
                     return reserve(holder, register, key, value) ? Optional.of(key) : Optional.empty();
                 });
     }

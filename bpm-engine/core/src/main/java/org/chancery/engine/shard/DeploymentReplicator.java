@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.persistence.CaseLeafRepository;
-import org.chancery.engine.register.RegisterRepository;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -65,7 +65,7 @@ final class DeploymentReplicator {
 
     private synchronized boolean replicate(ShardReplica main, long index) {
         return replicas.require(shard).transactions().run(connection -> {
-            boolean first = new RegisterRepository(connection).putIfAbsent(REGISTER, Long.toString(index), "adopted");
+            boolean first = new KeyValueRepository(connection).putIfAbsent(REGISTER, Long.toString(index), "adopted");
             if (first) {
                 Leaf leaf = main.ledger().leaf(index);
                 List<RowImage> rows =

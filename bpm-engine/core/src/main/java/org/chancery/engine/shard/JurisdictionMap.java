@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.node.ShardRegistry;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 
 /**
  * The jurisdictions of each additional shard, as stored in the main shard. They never overlap, so each code has one
@@ -23,7 +23,7 @@ public record JurisdictionMap(SortedMap<String, List<String>> byShard) {
     /** @param main a connection of the main shard */
     public static JurisdictionMap read(Connection main) {
         SortedMap<String, List<String>> all = new TreeMap<>();
-        new RegisterRepository(main)
+        new KeyValueRepository(main)
                 .findAll(REGISTER)
                 .forEach((shard, codes) -> all.put(shard, List.of(codes.split(","))));
         return new JurisdictionMap(all);
@@ -69,6 +69,6 @@ public record JurisdictionMap(SortedMap<String, List<String>> byShard) {
     }
 
     static void assign(Connection main, String shard, List<String> codes) {
-        new RegisterRepository(main).putIfAbsent(REGISTER, shard, String.join(",", codes));
+        new KeyValueRepository(main).putIfAbsent(REGISTER, shard, String.join(",", codes));
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.chancery.engine.api.EngineException;
-import org.chancery.engine.api.bundle.RegisterStore;
+import org.chancery.engine.api.bundle.KeyValueStore;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.rowimage.SchemaModules;
@@ -108,10 +108,10 @@ public final class ShardContext implements LocalShard {
     }
 
     /** @param submission see {@link ShardCoordinator.Holder} */
-    public RegisterStore registers(Connection connection, Supplier<String> submission) {
+    public KeyValueStore registers(Connection connection, Supplier<String> submission) {
         return isMain()
-                ? new MainShardRegisters(connection, replicas, Optional.empty())
-                : new ReservingRegisters(connection, replicas, new ShardCoordinator.Holder(name, submission.get()));
+                ? new MainShardKeyValueStore(connection, replicas, Optional.empty())
+                : new ReservingKeyValueStore(connection, replicas, new ShardCoordinator.Holder(name, submission.get()));
     }
 
     /**

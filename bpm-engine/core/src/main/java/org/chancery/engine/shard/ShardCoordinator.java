@@ -31,7 +31,7 @@ public interface ShardCoordinator {
     @Command(value = "shards.next-number", onRetry = "nextNumber", readYourWrites = false)
     long nextNumber(Holder holder, String counter, String ticket);
 
-    /** Combines {@link #nextNumber} and {@link #reserve} in one record, for {@link org.chancery.engine.api.bundle.RegisterStore#issue}. */
+    /** Combines {@link #nextNumber} and {@link #reserve} in one record, for {@link org.chancery.engine.api.bundle.KeyValueStore#issue}. */
     @Permission(NODE)
     @Command(value = "shards.issue", onRetry = "issue", readYourWrites = false)
     Optional<String> issue(Holder holder, String register, String prefix, String value, String ticket);

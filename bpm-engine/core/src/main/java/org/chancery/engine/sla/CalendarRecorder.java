@@ -3,7 +3,7 @@ package org.chancery.engine.sla;
 import java.sql.Connection;
 import java.time.InstantSource;
 import org.chancery.engine.api.sla.BusinessCalendar;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -26,7 +26,7 @@ public record CalendarRecorder(TransactionRunner transactions, InstantSource clo
     }
 
     private void recordYear(Connection connection, int year, BusinessCalendar.Excerpt excerpt) {
-        RegisterRepository registers = new RegisterRepository(connection);
+        KeyValueRepository registers = new KeyValueRepository(connection);
         String key = String.valueOf(year);
         String hash = excerpt.years().get(year);
         if (registers.find(REGISTER, key).filter(hash::equals).isPresent()) {

@@ -147,7 +147,8 @@ public final class ActiveSchemaVersion {
         missing.removeAll(SchemaModules.latestVersions().keySet());
         if (!missing.isEmpty()) {
             throw new StartupException("The ledger has enabled features that this node lacks: "
-                    + String.join(", ", missing) + ". A feature cannot be turned off again. Nothing is damaged or lost; "
+                    + String.join(", ", missing)
+                    + ". A feature cannot be turned off again. Nothing is damaged or lost; "
                     + (SchemaModules.features().containsAll(missing)
                             ? "add them to chancery.features"
                             : "install the release that has them")

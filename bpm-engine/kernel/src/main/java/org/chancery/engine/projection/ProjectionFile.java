@@ -37,7 +37,6 @@ import org.sqlite.SQLiteConfig;
  */
 final class ProjectionFile implements AutoCloseable {
 
-
     private static final int MAX_IDLE_READERS = 4;
     private static final long MAX_IDLE_WAL_BYTES = 4L << 20;
 

@@ -17,7 +17,7 @@ import org.chancery.engine.gate.AppliedLeafSet;
 import org.chancery.engine.gate.CasePseudonymRegistry;
 import org.chancery.engine.gate.LeafMarkerRepository;
 import org.chancery.engine.h2.H2ConnectionPool;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.RowImage;
 import org.chancery.engine.rowimage.SchemaModules;
@@ -54,7 +54,7 @@ public final class SchemaInstaller {
         List<String> statements = new ArrayList<>();
         SchemaModules.builtIn()
                 .forEach(module -> statements.addAll(SchemaVersions.of(module).statements(SchemaVersions.FIRST)));
-        statements.addAll(RegisterRepository.DDL);
+        statements.addAll(KeyValueRepository.DDL);
         statements.addAll(CasePseudonymRegistry.DDL);
         statements.addAll(moreTables);
         ownTables = List.copyOf(statements);
@@ -177,9 +177,11 @@ public final class SchemaInstaller {
     }
 
     private static List<String> operatonStatements(String product) {
-        return SchemaVersions.of(SchemaModules.CORE).toBaseline(PARTS.stream()
-                .flatMap(part -> SqlScript.read(OPERATON + "activiti." + product + ".create." + part + ".sql").stream())
-                .flatMap(List::stream)
-                .toList());
+        return SchemaVersions.of(SchemaModules.CORE)
+                .toBaseline(PARTS.stream()
+                        .flatMap(part ->
+                                SqlScript.read(OPERATON + "activiti." + product + ".create." + part + ".sql").stream())
+                        .flatMap(List::stream)
+                        .toList());
     }
 }

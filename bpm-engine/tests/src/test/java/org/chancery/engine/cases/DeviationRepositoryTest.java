@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.cases.CaseCertificationService.FindingRef;
 import org.chancery.engine.api.cases.CaseCertificationService.Person;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class DeviationRepositoryTest {
     void createTables() throws Exception {
         connection = DriverManager.getConnection("jdbc:h2:mem:" + System.nanoTime());
         try (Statement statement = connection.createStatement()) {
-            for (String ddl : RegisterRepository.DDL) {
+            for (String ddl : KeyValueRepository.DDL) {
                 statement.execute(ddl);
             }
         }

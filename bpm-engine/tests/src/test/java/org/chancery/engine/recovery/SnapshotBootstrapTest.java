@@ -28,7 +28,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.CommitGate;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.rowimage.CanonicalRowCodec;
 import org.chancery.engine.rowimage.GatedSchema;
 import org.chancery.engine.rowimage.TableDefinition;
@@ -203,7 +203,7 @@ class SnapshotBootstrapTest {
 
     private void recordStateHash(long size, String total) {
         node.transactions.run(connection -> {
-            new RegisterRepository(connection).putIfAbsent("state-hashed", String.valueOf(size), total);
+            new KeyValueRepository(connection).putIfAbsent("state-hashed", String.valueOf(size), total);
             CaseEventRecorder.annotate(
                     connection,
                     new BusinessTransition(

@@ -35,10 +35,13 @@ class SchemaVersionsTest {
                     .isTrue();
             Map<String, List<String>> fingerprints = new TreeMap<>();
             for (TableDefinition table : schema.tables()) {
-                fingerprints.computeIfAbsent(table.id().module(), module -> IntStream.rangeClosed(
-                                1, SchemaVersions.of(module).latest())
-                        .mapToObj(version -> HexFormat.of().formatHex(schema.moduleFingerprint(module, version)))
-                        .toList());
+                fingerprints.computeIfAbsent(
+                        table.id().module(),
+                        module -> IntStream.rangeClosed(
+                                        1, SchemaVersions.of(module).latest())
+                                .mapToObj(
+                                        version -> HexFormat.of().formatHex(schema.moduleFingerprint(module, version)))
+                                .toList());
             }
             assertThat(fingerprints)
                     .as("tables change by a new version-N.sql alone (ADR 0030)")
@@ -67,9 +70,11 @@ class SchemaVersionsTest {
 
     @Test
     void upgradeScriptsOfOperatonAreVersionsThoughItsCreateScriptsHaveWhatTheyAdd() throws SQLException {
-        SchemaVersions versions = new SchemaVersions(SchemaModules.CORE, List.of(
-                readOperatonScript("upgrade/h2_engine_7.20_to_7.21"),
-                readOperatonScript("upgrade/h2_engine_7.21_to_7.22")));
+        SchemaVersions versions = new SchemaVersions(
+                SchemaModules.CORE,
+                List.of(
+                        readOperatonScript("upgrade/h2_engine_7.20_to_7.21"),
+                        readOperatonScript("upgrade/h2_engine_7.21_to_7.22")));
         List<String> create = new ArrayList<>(readOperatonScript("create/activiti.h2.create.engine"));
         create.addAll(readOperatonScript("create/activiti.h2.create.history"));
         List<String> first = versions.toBaseline(create);
@@ -100,7 +105,8 @@ class SchemaVersionsTest {
 
     @Test
     void sameNumberWithOtherStatementsIsAnotherVersion() {
-        SchemaVersions one = new SchemaVersions(SchemaModules.CORE, List.of(List.of("create index A on CH_CASE (ORG_)")));
+        SchemaVersions one =
+                new SchemaVersions(SchemaModules.CORE, List.of(List.of("create index A on CH_CASE (ORG_)")));
         SchemaVersions later = new SchemaVersions(SchemaModules.CORE, List.of(one.statements(2), List.of()));
         SchemaVersions other = new SchemaVersions(SchemaModules.CORE, List.of(List.of()));
         assertThat(later.supports(2, one.hash(2))).isTrue();

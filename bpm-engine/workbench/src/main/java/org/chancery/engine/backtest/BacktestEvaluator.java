@@ -19,13 +19,13 @@ final class BacktestEvaluator {
     private static final int MAX_CACHED_VERSIONS = 16;
 
     private final String service;
-    private final SimulationPlan active;
-    private final SimulationPlan draft;
-    private final CaseSimulator.Context context;
+    private final BacktestPlan active;
+    private final BacktestPlan draft;
+    private final BacktestInterpreter.Context context;
     private final Optional<String> changedDeclaration;
-    private final Map<String, Optional<SimulationPlan>> versions = new HashMap<>();
+    private final Map<String, Optional<BacktestPlan>> versions = new HashMap<>();
 
-    BacktestEvaluator(String service, SimulationPlan active, SimulationPlan draft, CaseSimulator.Context context) {
+    BacktestEvaluator(String service, BacktestPlan active, BacktestPlan draft, BacktestInterpreter.Context context) {
         this.service = service;
         this.active = active;
         this.draft = draft;
@@ -41,19 +41,19 @@ final class BacktestEvaluator {
         }
         Optional<Uncertainty> uncertainty = Optional.empty();
         for (int version : recordedCase.versions) {
-            Optional<SimulationPlan> readable = loadVersion(candidate, version);
+            Optional<BacktestPlan> readable = loadVersion(candidate, version);
             if (readable.isEmpty()) {
                 continue;
             }
-            SimulationPlan original = readable.get();
-            SimulationResult reproduction = CaseSimulator.simulate(context, recordedCase, original, original);
+            BacktestPlan original = readable.get();
+            BacktestOutcome reproduction = BacktestInterpreter.simulate(context, recordedCase, original, original);
             if (reproduction.reproduces(recordedCase)) {
                 if (firstPass) {
                     context.statistics().observe(recordedCase, original);
                 }
-                SimulationResult before = original.hash.equals(active.hash)
+                BacktestOutcome before = original.hash.equals(active.hash)
                         ? reproduction
-                        : CaseSimulator.simulate(context, recordedCase, original, active);
+                        : BacktestInterpreter.simulate(context, recordedCase, original, active);
                 return compare(candidate, recordedCase, original, before);
             }
             uncertainty = reproduction.uncertainty.filter(cause -> cause.reason() == Reason.NOT_INTERPRETED);
@@ -63,14 +63,14 @@ final class BacktestEvaluator {
     }
 
     private Evaluation compare(
-            BacktestCandidate candidate, RecordedCase recordedCase, SimulationPlan original, SimulationResult before) {
+            BacktestCandidate candidate, RecordedCase recordedCase, BacktestPlan original, BacktestOutcome before) {
         if (before.uncertainty.isPresent()) {
             CaseResult result =
                     undecided(candidate, recordedCase, before.uncertainty.get()).result();
             return new Evaluation(result, Optional.empty(), Set.of(), before.readWithheld, before.usedStatistics);
         }
-        SimulationResult after = CaseSimulator.simulate(context, recordedCase, original, draft);
-        SimulationDiff diff = new SimulationDiff(
+        BacktestOutcome after = BacktestInterpreter.simulate(context, recordedCase, original, draft);
+        BacktestOutcomeDiff diff = new BacktestOutcomeDiff(
                 before, after, original.model().publicFacts(), recordedCase.process.start.at(), context.now());
         Optional<Uncertainty> uncertainty = changedDeclaration
                 .map(file -> new Uncertainty(Reason.DECLARATION_CHANGED, "", file))
@@ -112,13 +112,13 @@ final class BacktestEvaluator {
     }
 
     /** Loads a deployed version; empty if the current parser cannot read its files. */
-    private Optional<SimulationPlan> loadVersion(BacktestCandidate candidate, int version) {
+    private Optional<BacktestPlan> loadVersion(BacktestCandidate candidate, int version) {
         if (versions.size() > MAX_CACHED_VERSIONS) {
             versions.clear();
         }
         return versions.computeIfAbsent(candidate.shard().name() + ":" + version, key -> {
             try {
-                return Optional.of(new SimulationPlan(
+                return Optional.of(new BacktestPlan(
                         service,
                         candidate.shard().models().files(new ModelRevisionRef.DeployedVersion(service, version))));
             } catch (EngineException.NotPermitted unreadable) {

@@ -57,9 +57,9 @@ public final class DefaultBacktestService implements BacktestService {
         Instant now = clock.instant();
         BacktestEvaluator evaluator = new BacktestEvaluator(
                 service,
-                new SimulationPlan(service, models.files(baseline)),
-                new SimulationPlan(service, request.files()),
-                new CaseSimulator.Context(zone, calendar, new ObservedStepStatistics(), now));
+                new BacktestPlan(service, models.files(baseline)),
+                new BacktestPlan(service, request.files()),
+                new BacktestInterpreter.Context(zone, calendar, new ObservedStepStatistics(), now));
         List<ShardReplica> running = shards.all();
         List<String> skipped = shards.main().read(JurisdictionMap::read).byShard().keySet().stream()
                 .filter(name -> running.stream().noneMatch(shard -> shard.name().equals(name)))

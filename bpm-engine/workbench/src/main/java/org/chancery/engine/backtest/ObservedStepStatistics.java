@@ -22,7 +22,7 @@ final class ObservedStepStatistics {
     private final Set<String> decidingHandlers = new HashSet<>();
 
     /** @param originalModel the case's version */
-    void observe(RecordedCase recordedCase, SimulationPlan originalModel) {
+    void observe(RecordedCase recordedCase, BacktestPlan originalModel) {
         recordedCase.activities.forEach((element, activities) -> originalModel
                 .detail(element)
                 .ifPresent(detail -> activities.stream()

@@ -17,7 +17,7 @@ import org.chancery.engine.api.workbench.BacktestService.Assumption;
 import org.chancery.engine.api.workbench.BacktestService.Reason;
 import org.chancery.engine.conformance.ModelExpression;
 import org.chancery.engine.conformance.ProcessNode;
-import org.chancery.engine.reevaluation.SimulatedVariables;
+import org.chancery.engine.reevaluation.ReplayedVariables;
 import org.chancery.engine.reevaluation.StepEffect;
 import org.chancery.engine.reevaluation.StepEffect.Assigned;
 import org.chancery.engine.spi.template.TemplateTask;
@@ -35,8 +35,8 @@ final class StepResultProvider {
 
     private final ZoneId zone;
     private final RecordedCase recordedCase;
-    private final SimulationPlan originalModel;
-    private final SimulationResult result;
+    private final BacktestPlan originalModel;
+    private final BacktestOutcome result;
     private final ObservedStepStatistics statistics;
     /** Names of the recorded values that users and workers have supplied so far. */
     private final Set<String> suppliedNames = new HashSet<>();
@@ -49,8 +49,8 @@ final class StepResultProvider {
     /** @param originalModel the version under which the case was recorded */
     StepResultProvider(
             RecordedCase recordedCase,
-            SimulationPlan originalModel,
-            SimulationResult result,
+            BacktestPlan originalModel,
+            BacktestOutcome result,
             ObservedStepStatistics statistics,
             ZoneId zone) {
         this.zone = zone;
@@ -87,7 +87,7 @@ final class StepResultProvider {
     }
 
     /** Returns whether the case evaluated the same expressions in this activity instance. */
-    boolean isUnchanged(SimulationToken token) {
+    boolean isUnchanged(BacktestToken token) {
         String id = token.node.id();
         return findRecorded(token.node, token.occurrence).isPresent()
                 && originalModel.expressionsOf(id).equals(result.plan.expressionsOf(id));
@@ -182,9 +182,9 @@ final class StepResultProvider {
      *
      * @param value what the simulation has computed
      */
-    Assigned resolveOutput(SimulationToken token, String name, Object value) {
+    Assigned resolveOutput(BacktestToken token, String name, Object value) {
         Optional<Assigned> recorded =
-                value == SimulatedVariables.UNKNOWN ? findRecordedOutput(token, name) : Optional.empty();
+                value == ReplayedVariables.UNKNOWN ? findRecordedOutput(token, name) : Optional.empty();
         if (recorded.isPresent()) {
             unchangedPersonal.add(name);
         } else {
@@ -193,11 +193,11 @@ final class StepResultProvider {
         return recorded.orElse(new Assigned(name, value, false));
     }
 
-    private Optional<Assigned> findRecordedOutput(SimulationToken token, String name) {
+    private Optional<Assigned> findRecordedOutput(BacktestToken token, String name) {
         ModelExpression mapping = result.plan.detail(token.node).outputs().get(name);
         Set<String> words = Set.copyOf(List.of(mapping.text().split("[^\\p{L}\\p{N}_]+")));
         List<String> unknown = words.stream()
-                .filter(word -> token.variables.read(word) == SimulatedVariables.UNKNOWN)
+                .filter(word -> token.variables.read(word) == ReplayedVariables.UNKNOWN)
                 .toList();
         Optional<RecordedCase.Activity> activity = findRecorded(token.node, token.occurrence)
                 .filter(any -> !unknown.isEmpty() && unchangedPersonal.containsAll(unknown))
@@ -238,7 +238,7 @@ final class StepResultProvider {
         return switch (effect) {
             case StepEffect.DeadlinesSet dates -> throw new UndecidedException(Reason.CLOCK, node.id());
             case Assigned set
-            when set.value() instanceof Instant -> new Assigned(set.name(), SimulatedVariables.UNKNOWN, false);
+            when set.value() instanceof Instant -> new Assigned(set.name(), ReplayedVariables.UNKNOWN, false);
             default -> effect;
         };
     }
@@ -296,7 +296,7 @@ final class StepResultProvider {
     }
 
     private static List<StepEffect> unknownAssignments(Stream<String> names) {
-        return names.<StepEffect>map(name -> new Assigned(name, SimulatedVariables.UNKNOWN, false))
+        return names.<StepEffect>map(name -> new Assigned(name, ReplayedVariables.UNKNOWN, false))
                 .toList();
     }
 }

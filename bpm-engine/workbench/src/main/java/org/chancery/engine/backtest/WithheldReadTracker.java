@@ -13,7 +13,7 @@ import org.chancery.engine.reevaluation.StepEffect.Assigned;
  */
 final class WithheldReadTracker {
 
-    private final SimulationResult result;
+    private final BacktestOutcome result;
     private final Set<String> publicFacts;
     private final Set<String> influenced = new HashSet<>();
     private final List<Assigned> reads = new ArrayList<>();
@@ -21,7 +21,7 @@ final class WithheldReadTracker {
     private boolean lastRepeated;
 
     /** @param publicFacts those of the version under which the case was recorded */
-    WithheldReadTracker(SimulationResult result, Set<String> publicFacts) {
+    WithheldReadTracker(BacktestOutcome result, Set<String> publicFacts) {
         this.result = result;
         this.publicFacts = publicFacts;
     }

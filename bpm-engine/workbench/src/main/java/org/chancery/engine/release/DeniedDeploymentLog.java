@@ -18,7 +18,7 @@ import org.chancery.engine.api.workbench.ReleaseService.DeniedAttempt;
 import org.chancery.engine.api.workbench.ReleaseService.EntryPoint;
 import org.chancery.engine.command.ServiceInvoker;
 import org.chancery.engine.deployment.ReleaseOnlyDeploymentGuard;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.shard.PrerequisiteRunner;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -122,7 +122,7 @@ public final class DeniedDeploymentLog {
         CommandIdContext.runWith(
                 record,
                 () -> transactions.run(connection -> {
-                    if (new RegisterRepository(connection).putIfAbsent(SKIPPED_REGISTER, filesHash, service)) {
+                    if (new KeyValueRepository(connection).putIfAbsent(SKIPPED_REGISTER, filesHash, service)) {
                         BusinessTransition recorded = insert(connection, RecordId.format(record), "", EntryPoint.FILE);
                         CaseEventRecorder.annotate(
                                 connection, recorded.with("service", service).with("files", filesHash));

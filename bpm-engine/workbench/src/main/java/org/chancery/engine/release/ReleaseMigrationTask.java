@@ -8,7 +8,7 @@ import org.chancery.engine.admin.TransitionalRule;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.api.workbench.ReleaseService.Release;
-import org.chancery.engine.register.RegisterRepository;
+import org.chancery.engine.keyvalue.KeyValueRepository;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardReplica;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
@@ -32,7 +32,7 @@ public record ReleaseMigrationTask(
         for (String id :
                 main(repository -> ReleaseRepository.findDueMigrations(repository.connection(), clock.instant()))) {
             if (transactions
-                    .run(connection -> new RegisterRepository(connection).find(SUBMITTED_REGISTER, id))
+                    .run(connection -> new KeyValueRepository(connection).find(SUBMITTED_REGISTER, id))
                     .isEmpty()) {
                 main(repository -> findApproved(repository, id))
                         .ifPresent(release -> submitMigration(release, main(repository -> repository.approver(id))));
@@ -73,7 +73,7 @@ public record ReleaseMigrationTask(
         if (rule.createNextBatch(connection, shard.name(), clock.instant())) {
             return true;
         }
-        new RegisterRepository(connection).putIfAbsent(SUBMITTED_REGISTER, release.id(), "ordered");
+        new KeyValueRepository(connection).putIfAbsent(SUBMITTED_REGISTER, release.id(), "ordered");
         CaseEventRecorder.annotate(
                 connection,
                 new BusinessTransition("release-rule-applied", clock.instant())

@@ -37,7 +37,7 @@ import org.chancery.engine.draft.DraftRevisionRepository;
 import org.chancery.engine.release.ReleaseRepository.StoredRelease;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.spi.model.ProcessMetadata;
-import org.chancery.engine.spi.module.CertificateExtension;
+import org.chancery.engine.spi.module.QualificationExtension;
 
 /**
  * Checks the preconditions for proposing, approving and deploying a release. Must be used in a transaction.
@@ -114,7 +114,7 @@ record ReleasePreconditions(
     private Optional<Blocker> checkCertificate(Connection connection, Actor approver, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, dates.zone());
         return approverCertificate
-                .filter(register -> EngineModules.implementing(CertificateExtension.class).stream()
+                .filter(register -> EngineModules.implementing(QualificationExtension.class).stream()
                         .noneMatch(module -> module.isCertified(connection, register, approver.personId(), today)))
                 .map(register -> new Blocker(NOT_CERTIFIED, Map.of("register", register)));
     }

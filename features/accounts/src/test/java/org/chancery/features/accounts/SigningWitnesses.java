@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.audit.attestation.CertificationPolicy;
-import org.chancery.audit.attestation.ConformanceNote;
 import org.chancery.audit.attestation.ConformanceStatementFactory;
+import org.chancery.audit.attestation.ConformanceStatementNote;
 import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.audit.conformance.ConformanceFinding;
@@ -76,7 +76,7 @@ final class SigningWitnesses implements WitnessService, ConformanceService {
 
     private static ConformanceStatement sign(int index, TreeHead head, List<ConformanceFinding> findings) {
         VerifierKey key = key(index);
-        String text = ConformanceNote.text(ORIGIN, head, Instant.EPOCH, findings);
+        String text = ConformanceStatementNote.text(ORIGIN, head, Instant.EPOCH, findings);
         try {
             Signature signer = Signature.getInstance("Ed25519");
             signer.initSign(PAIRS.get(index).getPrivate());

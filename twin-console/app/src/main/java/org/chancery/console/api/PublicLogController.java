@@ -130,7 +130,7 @@ class PublicLogController {
                 .toList();
     }
 
-    /** Returns a statement by signing key id, in the format of {@code org.chancery.audit.attestation.ConformanceNote}. */
+    /** Returns a statement by signing key id, in the format of {@code org.chancery.audit.attestation.ConformanceStatementNote}. */
     @GetMapping("/lawfulness/{keyId:[0-9a-f]{8}}")
     ResponseEntity<String> statement(
             @PathVariable String keyId, @RequestParam(defaultValue = ShardRegistry.MAIN) String shard) {

@@ -54,8 +54,7 @@ record TransparencyController(PortalRenderer portal, ServiceDirectory directory,
                                 page,
                                 Stream.concat(
                                         Stream.of(new Link("performance.title", "transparency/performance")),
-                                        enabledModules()
-                                                .flatMap(module -> module.transparencyLinks().stream())))));
+                                        enabledModules().flatMap(module -> module.transparencyLinks().stream())))));
     }
 
     private Stream<PortalModule> enabledModules() {

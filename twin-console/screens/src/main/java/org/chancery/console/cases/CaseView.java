@@ -120,10 +120,9 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.fields = new CaseFieldsPanel(texts);
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
-        this.modulePanels =
-                EngineModules.withoutPending(modules).stream()
-                        .flatMap(module -> module.casePanels().stream())
-                        .toList();
+        this.modulePanels = EngineModules.withoutPending(modules).stream()
+                .flatMap(module -> module.casePanels().stream())
+                .toList();
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");

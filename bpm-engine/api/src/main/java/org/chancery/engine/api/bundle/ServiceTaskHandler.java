@@ -116,7 +116,7 @@ public interface ServiceTaskHandler {
         void setDeadlines(Instant promised, Instant statutory);
 
         /** Returns the registers that handlers share across cases. */
-        RegisterStore registers();
+        KeyValueStore registers();
 
         /** Returns the engine's current time. */
         Instant now();

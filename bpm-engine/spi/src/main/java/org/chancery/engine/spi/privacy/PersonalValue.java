@@ -31,12 +31,12 @@ public record PersonalValue(@Nullable Object value, Set<String> subjects, Set<St
 
         /** @return empty if a subject has been erased, or if the content does not match its commitment */
         public Optional<PersonalValue> decrypt(SubjectKeyStore keys) {
-            return JointKey.decrypt(keys, ASSOCIATED_DATA, ciphertext)
-                    .filter(plain -> commitment.equals(JointKey.commitment(
+            return JointSubjectKey.decrypt(keys, ASSOCIATED_DATA, ciphertext)
+                    .filter(plain -> commitment.equals(JointSubjectKey.commitment(
                             Arrays.copyOf(plain, SALT_BYTES), Arrays.copyOfRange(plain, SALT_BYTES, plain.length))))
                     .map(plain -> new String(plain, SALT_BYTES, plain.length - SALT_BYTES, StandardCharsets.UTF_8))
-                    .map(json ->
-                            new PersonalValue(CaseValueCodec.read(json), JointKey.readSubjects(ciphertext), Set.of()));
+                    .map(json -> new PersonalValue(
+                            CaseValueCodec.read(json), JointSubjectKey.readSubjects(ciphertext), Set.of()));
         }
     }
 
@@ -53,8 +53,8 @@ public record PersonalValue(@Nullable Object value, Set<String> subjects, Set<St
                 .put(salt)
                 .put(content)
                 .array();
-        JointKey key = new JointKey(new CaseKeyProvider(keys).requireExisting(subjects));
-        return new Encrypted(key.encrypt(ASSOCIATED_DATA, plain), JointKey.commitment(salt, content));
+        JointSubjectKey key = new JointSubjectKey(new CaseKeyProvider(keys).requireExisting(subjects));
+        return new Encrypted(key.encrypt(ASSOCIATED_DATA, plain), JointSubjectKey.commitment(salt, content));
     }
 
     /** Returns whether a model may publish the value: it is yes, no, nothing, or a string that the model spells out. */

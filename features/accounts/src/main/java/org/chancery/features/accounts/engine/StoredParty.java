@@ -8,7 +8,7 @@ import java.util.Set;
 import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.cases.EngineTransaction;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.accounts.bank.BankParty;
 import org.chancery.ledger.SubjectKeyStore;
@@ -61,6 +61,6 @@ record StoredParty(BankParty party, String salt) {
     static Set<String> subjectsOf(String stored) {
         return stored.startsWith("{")
                 ? Set.of()
-                : JointKey.readSubjects(Base64.getDecoder().decode(stored.split(" ")[1]));
+                : JointSubjectKey.readSubjects(Base64.getDecoder().decode(stored.split(" ")[1]));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.value.CanonicalJson;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.ledger.Sha256;
 import org.chancery.ledger.SubjectKeyStore;
@@ -58,7 +58,7 @@ record ExchangeContent(String salt, JsonNode request, JsonNode response) {
         }
         String padding =
                 " ".repeat(Math.floorMod(-json.getBytes(StandardCharsets.UTF_8).length, PersonalValue.PADDED_BYTES));
-        JointKey key = new JointKey(new CaseKeyProvider(keys).requireExisting(subjects));
+        JointSubjectKey key = new JointSubjectKey(new CaseKeyProvider(keys).requireExisting(subjects));
         return Base64.getEncoder()
                 .encodeToString(key.encrypt("exchange " + id, (json + padding).getBytes(StandardCharsets.UTF_8)));
     }
@@ -67,7 +67,8 @@ record ExchangeContent(String salt, JsonNode request, JsonNode response) {
     static Optional<ExchangeContent> decrypt(SubjectKeyStore keys, String id, String stored) {
         Optional<String> json = stored.startsWith("{")
                 ? Optional.of(stored)
-                : JointKey.decrypt(keys, "exchange " + id, Base64.getDecoder().decode(stored))
+                : JointSubjectKey.decrypt(
+                                keys, "exchange " + id, Base64.getDecoder().decode(stored))
                         .map(plain -> new String(plain, StandardCharsets.UTF_8));
         return json.map(text -> JsonCodec.read(text, ExchangeContent.class));
     }
@@ -75,7 +76,7 @@ record ExchangeContent(String salt, JsonNode request, JsonNode response) {
     static Set<String> subjectsOf(String stored) {
         return stored.startsWith("{")
                 ? Set.of()
-                : JointKey.readSubjects(Base64.getDecoder().decode(stored));
+                : JointSubjectKey.readSubjects(Base64.getDecoder().decode(stored));
     }
 
     @Override

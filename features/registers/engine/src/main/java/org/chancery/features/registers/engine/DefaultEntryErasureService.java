@@ -12,7 +12,7 @@ import org.chancery.engine.api.erasure.SubjectErasure.Target;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.SubjectErasureWorkflow;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.features.registers.EntryErasureService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.ledger.Receipt;
@@ -39,7 +39,8 @@ final class DefaultEntryErasureService implements EntryErasureService {
                     .map(keys -> keys.locateSubject(key, context.config().checks()))
                     .filter(found -> context.keys().find(found).isPresent())
                     .orElseThrow(() -> new EngineException.NotPermitted("register.nothing-loaded", Map.of()));
-            byte[] encrypted = new JointKey(new CaseKeyProvider(context.keys()).requireExisting(List.of(subject)))
+            byte[] encrypted = new JointSubjectKey(
+                            new CaseKeyProvider(context.keys()).requireExisting(List.of(subject)))
                     .encrypt(register, key.getBytes(StandardCharsets.UTF_8));
             return new Target(subject, register, Base64.getEncoder().encodeToString(encrypted));
         });
@@ -68,7 +69,7 @@ final class DefaultEntryErasureService implements EntryErasureService {
     }
 
     private String decryptKey(Target target) {
-        return JointKey.decrypt(
+        return JointSubjectKey.decrypt(
                         context.keys(), target.scope(), Base64.getDecoder().decode(target.item()))
                 .map(key -> new String(key, StandardCharsets.UTF_8))
                 .orElse("");

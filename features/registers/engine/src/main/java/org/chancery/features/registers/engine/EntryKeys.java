@@ -16,7 +16,7 @@ import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterLoadService.Row;
 import org.chancery.ledger.Sha256;
@@ -121,7 +121,7 @@ final class EntryKeys {
 
     private Row encrypt(Row row, String subject, Map<String, byte[]> created) {
         byte[] plain = JsonCodec.write(new Row(row.line(), cells(row, true))).getBytes(StandardCharsets.UTF_8);
-        byte[] ciphertext = new JointKey(Map.of(subject, created.get(subject))).encrypt(ENCRYPTED, plain);
+        byte[] ciphertext = new JointSubjectKey(Map.of(subject, created.get(subject))).encrypt(ENCRYPTED, plain);
         Map<String, String> cells = new TreeMap<>(cells(row, false));
         cells.put(ENCRYPTED, Base64.getEncoder().encodeToString(ciphertext));
         return new Row(row.line(), cells);
@@ -133,7 +133,7 @@ final class EntryKeys {
         String ciphertext = cells.remove(ENCRYPTED);
         Optional<Map<String, String>> personal = ciphertext == null
                 ? Optional.of(Map.of())
-                : JointKey.decrypt(keys, ENCRYPTED, Base64.getDecoder().decode(ciphertext))
+                : JointSubjectKey.decrypt(keys, ENCRYPTED, Base64.getDecoder().decode(ciphertext))
                         .map(plain -> JsonCodec.read(new String(plain, StandardCharsets.UTF_8), Row.class))
                         .map(Row::cells);
         personal.ifPresent(cells::putAll);

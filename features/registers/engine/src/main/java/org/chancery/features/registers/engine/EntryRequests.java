@@ -13,7 +13,7 @@ import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.disclosure.DataRequest.Channel;
 import org.chancery.engine.spi.form.FormField;
-import org.chancery.engine.spi.privacy.JointKey;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.features.registers.RegisterDeclaration;
 
 /** Describes a register's fields to the {@link DisclosureGate}. Used within one engine command. */
@@ -66,7 +66,7 @@ record EntryRequests(RegisterDeclaration register, DataRequest.Reader reader, Ch
 
     static Set<String> subjectsOf(EntryVersion entry, String field) {
         return Optional.ofNullable(entry.personal().get(field))
-                .map(value -> JointKey.readSubjects(value.ciphertext()))
+                .map(value -> JointSubjectKey.readSubjects(value.ciphertext()))
                 .orElse(Set.of());
     }
 }

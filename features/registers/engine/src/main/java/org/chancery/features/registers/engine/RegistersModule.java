@@ -14,8 +14,8 @@ import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
-import org.chancery.engine.spi.module.CertificateExtension;
 import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.QualificationExtension;
 import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
@@ -39,7 +39,7 @@ public final class RegistersModule
                 CaseExtension,
                 ScenarioExtension,
                 LookupExtension,
-                CertificateExtension {
+                QualificationExtension {
 
     /** The document whose {@code validUntil} and {@code suspendedIf} apply to a certificate. */
     private static final String CERTIFICATE = "certificate";

@@ -1,2 +1,0 @@
-/** The gated tables behind {@link org.chancery.engine.api.bundle.RegisterStore}. */
-package org.chancery.engine.register;
