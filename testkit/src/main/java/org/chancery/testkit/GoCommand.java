@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 public final class GoCommand {
 
     /** Our own Go packages, relative to the directory of any top-level module. */
-    private static final Path SHARED_PACKAGES =
-            Path.of("../ledger-raft/src/test/go").toAbsolutePath().normalize();
+    private static final Path SHARED_PACKAGES = GeneratedPage.repositoryRoot().resolve("ledger-raft/src/test/go");
 
     private GoCommand() {}
 

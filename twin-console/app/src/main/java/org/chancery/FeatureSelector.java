@@ -18,10 +18,8 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.startup.DataDirectory;
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
@@ -51,14 +49,6 @@ final class FeatureSelector implements ApplicationListener<ApplicationEnvironmen
     public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
         ConfigurableEnvironment environment = event.getEnvironment();
         Set<String> setting = readSetting(environment);
-        if (event.getSpringApplication().getWebApplicationType() != WebApplicationType.NONE) {
-            event.getSpringApplication()
-                    .addInitializers(context -> context.addApplicationListener(started -> {
-                        if (started instanceof ApplicationStartedEvent) {
-                            save(DataDirectory.locate(environment), setting);
-                        }
-                    }));
-        }
         List<EngineModule> installed = EngineModules.installedFeatures();
         EngineModules.select(
                 setting.equals(ALL) ? installed.stream().map(EngineModule::id).toList() : setting);

@@ -86,6 +86,7 @@ class NodeConfiguration {
         DataDirectory directory = DataDirectory.acquire(properties.data());
         try {
             DataDirectoryMode.checkOrInitialize(directory.path(), DataDirectoryMode.of(environment));
+            FeatureSelector.save(directory.path(), properties.features()); // before any record enables them
             return directory;
         } catch (RuntimeException rejected) {
             directory.close();

@@ -82,7 +82,8 @@ final class PersonalDataBlindIndex {
             JsonNode entries = JSON.readTree(value);
             return field.items().stream()
                     .filter(item -> item.kind() == FormField.Kind.TEXT)
-                    .flatMap(item -> entries.findValuesAsString(item.key()).stream());
+                    .flatMap(item -> entries.findValues(item.key()).stream())
+                    .map(text -> text.asString(""));
         } catch (JacksonException notAList) { // another form stored plain text under this key
             return Stream.empty();
         }

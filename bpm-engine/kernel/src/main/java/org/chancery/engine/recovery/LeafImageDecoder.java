@@ -3,10 +3,12 @@ package org.chancery.engine.recovery;
 import static org.chancery.engine.api.json.JsonCodec.JSON;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.chancery.engine.api.StartupException;
 import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.gate.LedgerRecordFactory;
@@ -104,37 +106,47 @@ final class LeafImageDecoder {
         }
     }
 
-    /** Returns the modules of which a record of kind {@code schema} activates a version; none for other kinds. */
+    /** Returns the modules of which a genesis or schema record activates a version; none for other kinds. */
     static List<String> readUpgradedModules(Leaf leaf) {
+        String text = new String(leaf.publicPart(), StandardCharsets.ISO_8859_1);
+        if (!text.contains("schema-")) { // most records, and much faster than parsing them
+            return List.of();
+        }
         try {
             JsonNode root = JSON.readTree(leaf.publicPart());
-            return root.path("kind").asString("").equals("schema")
-                    ? root.findValues("module").stream().map(JsonNode::asString).toList()
-                    : List.of();
+            return root.path("kind").asString("").matches("schema|genesis") ? findModules(root) : List.of();
         } catch (JacksonException e) {
             throw LedgerDivergenceException.unreadable(leaf.index(), e);
         }
     }
 
-    private static void requireSupportedSchema(Leaf leaf, JsonNode record) {
+    private static List<String> findModules(JsonNode record) {
         List<String> modules = new ArrayList<>();
-        List<JsonNode> changes = new ArrayList<>();
+        findChanges(record).forEach(change -> modules.add(change.path("module").asString("")));
         for (JsonNode transition : record.path("transitions")) {
-            if (transition.has("module")) {
-                changes.add(transition);
-            } else if (transition.has("modules")) {
-                transition.get("modules").forEach(changes::add);
-            } else if (transition.path("type").asString("").equals("schema-created")) {
+            if (transition.path("type").asString("").equals("schema-created") && !transition.has("modules")) {
                 modules.addAll(ActiveSchemaVersion.UNRECORDED_FEATURES);
             }
         }
-        changes.forEach(change -> modules.add(change.path("module").asString("")));
+        return modules;
+    }
+
+    private static List<JsonNode> findChanges(JsonNode record) {
+        return record.path("transitions")
+                .valueStream()
+                .flatMap(transition -> transition.has("module")
+                        ? Stream.of(transition)
+                        : transition.path("modules").valueStream())
+                .toList();
+    }
+
+    private static void requireSupportedSchema(Leaf leaf, JsonNode record) {
         try {
-            ActiveSchemaVersion.requireListed(modules);
+            ActiveSchemaVersion.requireListed(findModules(record));
         } catch (StartupException missing) {
             throw LedgerDivergenceException.missingFeature(leaf.index(), missing);
         }
-        for (JsonNode change : changes) {
+        for (JsonNode change : findChanges(record)) {
             String module = change.path("module").asString("");
             int version = change.path("to").asInt(0);
             if (!SchemaVersions.of(module).supports(version, change.path("hash").asString(""))) {

@@ -56,11 +56,13 @@ public final class PendingFeatureMonitor {
      * Starts monitoring the main shard, once its database has caught up.
      *
      * @return whether any feature is pending
+     * @throws StartupException if the database lacks a feature that the ledger has enabled
      */
     public static boolean start(Ledger ledger, CommitGate gate, DataSource database) {
         PendingFeatureMonitor monitor = new PendingFeatureMonitor(ledger, gate);
         monitor.pending.addAll(SchemaModules.latestVersions().keySet());
         monitor.pending.removeAll(readActive(database).keySet());
+        monitor.requireNeverEnabled();
         EngineModules.setPending(monitor.pending);
         if (monitor.pending.isEmpty()) {
             return false;
@@ -73,6 +75,22 @@ public final class PendingFeatureMonitor {
         gate.onChange(monitor::readNewLeaves);
         monitor.readNewLeaves();
         return true;
+    }
+
+    /**
+     * A pending feature enforces no rules, so only the ledger may say that it is pending. This reads the whole ledger,
+     * but only at a start between listing a feature and enabling it.
+     */
+    private void requireNeverEnabled() {
+        for (long leaf = 0; leaf < nextLeaf && !pending.isEmpty(); leaf++) {
+            for (String module : LeafImageDecoder.readUpgradedModules(ledger.leaf(leaf))) {
+                if (pending.contains(module)) {
+                    throw new StartupException("Leaf " + leaf + " of the ledger enables the feature " + module
+                            + ", but the database does not, so it was edited. The ledger is not damaged; run"
+                            + " 'chancery repair' and start again.");
+                }
+            }
+        }
     }
 
     private static Map<String, Integer> readActive(DataSource database) {

@@ -250,6 +250,8 @@ class FormInputValidatorTest {
 
     @Test
     void subjectMustBeWellFormed() {
+        assertThatThrownBy(() -> FormSchema.parse(personsForm("\"subject\":[\"spouse\"]", "")))
+                .hasMessage("form.subject-name 'holders'");
         assertThatThrownBy(() -> FormSchema.parse(personsForm("\"subject\":\"each\",\"privacy\":\"public\"", "")))
                 .hasMessage("form.subject-of-public 'holders'");
         assertThatThrownBy(() -> FormSchema.parse(personsForm("\"subject\":\"\"", "")))

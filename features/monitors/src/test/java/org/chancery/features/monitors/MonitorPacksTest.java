@@ -38,6 +38,8 @@ class MonitorPacksTest {
             fund-payment.monitor   | "key": "reference"        | "key": "amount"          | monitor.key
             fund-payment.monitor   | "similarTotal"            | "total"                  | monitor.input
             fund-payment.monitor   | "tolerance"               | "tolerence"              | monitor.rule
+            fund-payment.monitor   | "tolerance": 0.5          | "tolerance": 1e999       | monitor.rule
+            fund-contracts.register| "custodian":              | "visibility": [], "custodian": | declaration.rule
             fund-payment.monitor   | "fund-payment-rules"      | "fund-eligibility"       | monitor.decision
             fund-payment.monitor   | "fund-investigation"      | "fund-review"            | monitor.service
             fund-round-trip.monitor| "hops": 3                 | "hops": 4                | monitor.rule

@@ -63,6 +63,14 @@ public final class JsonCodec {
         }
     }
 
+    /**
+     * Returns a member as text, or the default if it is missing or null. An array or object gives an empty string, so
+     * that the caller's check rejects it; Jackson's own method would return the default.
+     */
+    public static String textOr(JsonNode member, String whenAbsent) {
+        return member.isContainer() ? "" : member.asString(whenAbsent);
+    }
+
     public static String write(@Nullable Object value) {
         try {
             return JSON.writeValueAsString(value);

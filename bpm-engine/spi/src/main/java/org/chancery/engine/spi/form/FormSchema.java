@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.LinearRegexCompiler;
 import org.chancery.engine.spi.expression.CompiledExpression;
@@ -181,9 +182,8 @@ public record FormSchema(String id, List<FormField> fields) {
             throw new MalformedException("form.key", key);
         }
         JsonNode properties = component.path("properties");
-        String privacy = properties
-                .path("privacy")
-                .asString("personal"); // default to personal, so that an omission cannot expose data
+        // Personal by default, so that an omission cannot expose data.
+        String privacy = JsonCodec.textOr(properties.path("privacy"), "personal");
         if (!privacy.equals("personal") && !privacy.equals("public")) {
             throw new MalformedException("form.privacy-value", key);
         }
@@ -276,7 +276,7 @@ public record FormSchema(String id, List<FormField> fields) {
             List<FormField> items,
             String fallback)
             throws MalformedException {
-        String subject = properties.path("subject").asString(fallback);
+        String subject = JsonCodec.textOr(properties.path("subject"), fallback);
         if (properties.has("subject") && !privacy.equals("personal")) {
             throw new MalformedException("form.subject-of-public", key);
         }
@@ -304,7 +304,7 @@ public record FormSchema(String id, List<FormField> fields) {
             case "radio", "select" -> FormField.Kind.CHOICE;
             case "checklist", "taglist" -> FormField.Kind.CHOICES;
             case "datetime" ->
-                switch (component.path("subtype").asString("date")) {
+                switch (JsonCodec.textOr(component.path("subtype"), "date")) {
                     case "date" -> FormField.Kind.DATE;
                     case "time" -> FormField.Kind.TIME;
                     default -> FormField.Kind.DATE_TIME;

@@ -32,7 +32,7 @@ final class BookState {
         }
 
         String overdraft(String account) {
-            return type(account).isObject() ? type(account).path("overdraft").asString("refuse") : "allow";
+            return type(account).isObject() ? JsonCodec.textOr(type(account).path("overdraft"), "refuse") : "allow";
         }
 
         boolean lists(String rule, String value) {

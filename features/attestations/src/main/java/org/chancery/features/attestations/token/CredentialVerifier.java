@@ -112,7 +112,7 @@ public record CredentialVerifier(Function<String, Optional<TrustedIssuer>> issue
     /** The library would ignore a disclosure that the issuer has not signed, so this first finds each one's place. */
     private static Map<String, Object> disclose(Jwt token, List<String> encoded) {
         Refusal.ALGORITHM.unless(
-                token.claims().path("_sd_alg").asString("sha-256").equals("sha-256"));
+                JsonCodec.textOr(token.claims().path("_sd_alg"), "sha-256").equals("sha-256"));
         Map<String, String> unplaced = new HashMap<>();
         encoded.forEach(text -> Refusal.DISCLOSURE.unless(unplaced.put(Sha256.base64Url(text), text) == null));
         place(token.claims(), unplaced, new HashSet<>(), Credential.RESERVED);

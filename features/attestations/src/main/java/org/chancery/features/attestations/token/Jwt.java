@@ -165,7 +165,7 @@ public record Jwt(JWSObject jws, JsonNode header, JsonNode claims) {
     /** Returns a time, which must be between the years 1970 and 9999 if it is present. */
     public Optional<Instant> time(String claim) {
         return Optional.ofNullable(claims.get(claim)).map(seconds -> {
-            Refusal.MALFORMED.unless(seconds.isNumber() && seconds.asDouble(0) >= 0 && seconds.asDouble(0) < 2.5e11);
+            Refusal.MALFORMED.unless(seconds.isNumber() && seconds.asDouble(-1) >= 0 && seconds.asDouble(0) < 2.5e11);
             return Instant.ofEpochSecond((long) seconds.asDouble(0));
         });
     }

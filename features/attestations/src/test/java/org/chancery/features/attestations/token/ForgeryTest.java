@@ -12,6 +12,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.crypto.MACSigner;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -160,6 +161,10 @@ class ForgeryTest {
                         "from the future",
                         Refusal.NOT_YET_VALID,
                         signed(KEY, claims -> claims.put("nbf", NOW.getEpochSecond() + 3600))),
+                forgery(
+                        "start beyond a double",
+                        Refusal.MALFORMED,
+                        signed(KEY, claims -> claims.put("nbf", BigInteger.TEN.pow(400)))),
                 forgery("expiry as text", Refusal.MALFORMED, signed(KEY, claims -> claims.put("exp", "never"))),
                 forgery("revoked", Refusal.REVOKED, bind(issue(1))),
                 forgery("suspended", Refusal.SUSPENDED, bind(issue(2))),

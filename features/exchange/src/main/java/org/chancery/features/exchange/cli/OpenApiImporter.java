@@ -83,7 +83,11 @@ final class OpenApiImporter {
             }
         }
         throw new CommandFailedException("There is no operation '" + operationId + "'. Choose one of: "
-                + String.join(", ", api.path("paths").findValuesAsString("operationId")));
+                + String.join(
+                        ", ",
+                        api.path("paths").findValues("operationId").stream()
+                                .map(found -> found.asString(""))
+                                .toList()));
     }
 
     private void addRequest(ObjectNode rules, String template, JsonNode pathItem, String method) {

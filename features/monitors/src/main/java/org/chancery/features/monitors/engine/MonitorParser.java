@@ -140,7 +140,7 @@ final class MonitorParser {
     private static BigDecimal tolerance(DeclarationNode rules) {
         JsonNode value = rules.json().path("tolerance");
         rules.require(
-                value.isMissingNode() || value.isNumber() && value.asDouble(0) >= 0 && value.asDouble(0) <= 1,
+                value.isMissingNode() || value.isNumber() && value.asDouble(-1) >= 0 && value.asDouble(0) <= 1,
                 "tolerance");
         return BigDecimal.valueOf(value.asDouble(1));
     }

@@ -67,7 +67,7 @@ final class DeclarationParser {
         require(rules.toString().length() <= MAX_RULES_LENGTH, "declaration.too-large", "");
         require(form.id().matches(TemplateProperties.CODE), "declaration.name", form.id());
         rules.propertyNames().forEach(name -> require(RULES.contains(name), "declaration.rule", name));
-        String visibility = rules.path("visibility").asString("closed");
+        String visibility = JsonCodec.textOr(rules.path("visibility"), "closed");
         require(visibility.matches("open|closed|personal"), "declaration.rule", "visibility");
         if (visibility.equals("personal")) {
             rules.propertyNames()
