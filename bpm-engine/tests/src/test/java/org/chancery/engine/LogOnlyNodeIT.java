@@ -8,6 +8,7 @@ import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
 import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.LogOnlyNode;
 import org.chancery.engine.node.ShardedEngine;
+import org.chancery.engine.rowimage.SchemaModules;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
@@ -104,7 +106,11 @@ class LogOnlyNodeIT {
                                 == CaseCertificationService.State.CERTIFIED);
             }
             assertThat(survivor.ledger().status().peers().getLast().kind()).isEqualTo("log-only");
-            byte[] version = ByteBuffer.allocate(Integer.BYTES).putInt(1).array();
+            byte[] module = SchemaModules.CORE.getBytes(StandardCharsets.US_ASCII);
+            byte[] version = ByteBuffer.allocate(Integer.BYTES + module.length)
+                    .putInt(1)
+                    .put(module)
+                    .array();
             assertThat(survivor.ledger()
                             .messaging()
                             .orElseThrow()
