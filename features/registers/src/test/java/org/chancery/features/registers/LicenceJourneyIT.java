@@ -160,6 +160,9 @@ class LicenceJourneyIT {
 
         User chooseFirst(String key) {
             if (keyboardOnly) {
+                tabTo(page.locator("input[id*=c-" + key + "]"));
+                // form-js listens to keys only once it has drawn the list, which is also when it sets this style.
+                page.locator(".fjs-dropdownlist[style*=smooth]").waitFor();
                 return activate(page.locator("input[id*=c-" + key + "]"), "Enter");
             }
             return press(".fjs-input-group:has([id*=c-" + key + "])").press(".fjs-dropdownlist-item");
@@ -181,13 +184,17 @@ class LicenceJourneyIT {
                 control.click();
                 return this;
             }
+            tabTo(control);
+            page.keyboard().press(key);
+            return this;
+        }
+
+        private void tabTo(Locator control) {
             control.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
             for (int tabs = 0; !(boolean) control.evaluate("control => control.matches(':focus')"); tabs++) {
                 assertThat(tabs).as("presses of Tab to reach " + control).isLessThan(MAX_TABS);
                 page.keyboard().press("Tab");
             }
-            page.keyboard().press(key);
-            return this;
         }
     }
 }
