@@ -54,6 +54,7 @@
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
     <jsoup.version>1.22.2</jsoup.version>
     <json-schema.version>3.0.6</json-schema.version>
+    <zxing.version>3.5.4</zxing.version>
     <jena.version>6.0.0</jena.version>
     <jts.version>1.20.0</jts.version>
     <kie.version>10.2.0</kie.version>

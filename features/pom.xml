@@ -16,6 +16,12 @@
     <!-- Two features are tested at a time. A small one would spend more on starting a second JVM than it saves. -->
     <test.forks>1</test.forks>
     <skipITs>${test.fast}</skipITs>
+    <!-- The whole fast tier runs the features' tests together, in features/tests. Other runs use a JVM for each. -->
+    <test.together>false</test.together>
+    <test.separate>true</test.separate>
+    <!-- A feature that features/tests depends on sets this to ${test.together}. -->
+    <test.elsewhere>false</test.elsewhere>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
   </properties>
 
   <modules>
@@ -30,6 +36,7 @@
     <module>exchange</module>
     <module>attestations</module>
     <module>voting</module>
+    <module>tests</module>
   </modules>
 
   <dependencies>
@@ -119,6 +126,12 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
+            <id>default-test</id>
+            <configuration>
+              <skip>${test.elsewhere}</skip>
+            </configuration>
+          </execution>
+          <execution>
             <!-- As in bpm-engine, @EachDatabase tests run again on PostgreSQL. -->
             <id>on-postgresql</id>
             <goals>
@@ -134,6 +147,21 @@
               <systemPropertyVariables>
                 <chancery.database>postgresql</chancery.database>
               </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For features/tests, and for tests that use another feature's fixtures. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skipIfEmpty>true</skipIfEmpty>
             </configuration>
           </execution>
         </executions>

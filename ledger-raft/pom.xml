@@ -90,9 +90,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- These tests mostly wait for elections. The longest, ClusterKeyRotationIT, must start early. -->
-          <forkCount>5</forkCount>
-          <runOrder>reversealphabetical</runOrder>
           <environmentVariables>
             <!-- SoftHSM's configuration file, which a test writes. -->
             <SOFTHSM2_CONF>${project.build.directory}/softhsm/softhsm2.conf</SOFTHSM2_CONF>
@@ -118,6 +115,15 @@
             <configuration>
               <!-- No test.jvm: slow tests mostly hash, which the optimizing compiler makes five times faster. -->
               <argLine>${test.access} ${test.memory} ${test.keys}</argLine>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <!-- These tests mostly wait for elections. The longest, ClusterKeyRotationIT, must start early. -->
+              <forkCount>5</forkCount>
+              <runOrder>reversealphabetical</runOrder>
             </configuration>
           </plugin>
         </plugins>

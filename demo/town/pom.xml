@@ -13,6 +13,10 @@
   <name>Chancery :: demo-town</name>
   <description>A generated town with simulated devices and traffic (ADR 0051), and the city's tests that need one.</description>
 
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>

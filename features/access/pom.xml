@@ -11,6 +11,10 @@
   <name>Chancery :: access</name>
   <description>Access policies, consent, and the data tracker that shows people who read their data.</description>
 
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>

@@ -11,6 +11,10 @@
   <name>Chancery :: accounts</name>
   <description>Double-entry books that cases post to and witnesses check, and payments through a bank.</description>
 
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>

@@ -14,6 +14,7 @@
   <properties>
     <graaljs.version>25.0.1</graaljs.version>
     <dss.version>6.4</dss.version>
+    <test.elsewhere>${test.together}</test.elsewhere>
   </properties>
 
   <dependencies>

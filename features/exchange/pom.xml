@@ -11,6 +11,10 @@
   <name>Chancery :: exchange</name>
   <description>Connectors to other systems, offers and feeds for them, and receipts between deployments.</description>
 
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
@@ -31,7 +35,7 @@
     <dependency>
       <groupId>com.standardwebhooks</groupId>
       <artifactId>standardwebhooks</artifactId>
-      <version>1.3.0</version>
+      <version>${standardwebhooks.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -11,6 +11,10 @@
   <name>Chancery :: monitors</name>
   <description>Early warnings on books and registers, and the queue in which clerks handle them.</description>
 
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>

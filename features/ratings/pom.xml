@@ -10,4 +10,8 @@
   <artifactId>ratings</artifactId>
   <name>Chancery :: ratings</name>
   <description>Applicants' ratings of ended cases, and the follow-up of negative ones.</description>
+
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
 </project>

@@ -11,6 +11,10 @@
   <name>Chancery :: registers</name>
   <description>Typed, bitemporal registers that cases write and witnesses check.</description>
 
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
@@ -24,7 +28,7 @@
       <!-- An independent decoder for the QR codes of documents; Apache-2.0 -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
-      <version>3.5.4</version>
+      <version>${zxing.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -11,6 +11,10 @@
   <name>Chancery :: reports</name>
   <description>Deadline statistics, heat maps, process mining and event log export.</description>
 
+  <properties>
+    <test.elsewhere>${test.together}</test.elsewhere>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.networknt</groupId>

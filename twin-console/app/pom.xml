@@ -167,7 +167,7 @@
       <!-- An independent decoder for the QR codes of proof pages; Apache-2.0 -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
-      <version>3.5.4</version>
+      <version>${zxing.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

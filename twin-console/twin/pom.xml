@@ -15,6 +15,7 @@
 
   <properties>
     <osmosis.version>0.49.2</osmosis.version>
+    <test.elsewhere>${test.together}</test.elsewhere>
   </properties>
 
   <dependencies>
@@ -163,20 +164,4 @@
       <artifactId>greenmail</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Fixtures for the tests in demo/town. -->
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -24,12 +24,12 @@ import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.node.TimerSettings;
 import org.chancery.engine.api.value.CaseValues;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.CaseConformance;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.operaton.CommandTransactionRunner;
@@ -102,18 +102,13 @@ public final class OfficeFixture implements AutoCloseable {
         Map<String, byte[]> resources = new TreeMap<>();
         files.forEach((name, text) -> resources.put(name, text.getBytes(StandardCharsets.UTF_8)));
         resources.values().forEach(file -> filesByHash.put(RecordDigests.hash(file), file));
-        node.service(ModelService.class)
-                .deploy(CaseServicesFixture.ANALYST, Collections.min(files.keySet()), resources);
+        node.service(ModelService.class).deploy(TestActors.ANALYST, Collections.min(files.keySet()), resources);
     }
 
     /** Submits an application and returns the case number. */
     public String start(String service, Map<String, Object> form) {
         return node.cases()
-                .start(
-                        CaseServicesFixture.FOUNDER,
-                        service,
-                        form,
-                        UUID.randomUUID().toString());
+                .start(TestActors.FOUNDER, service, form, UUID.randomUUID().toString());
     }
 
     public HttpResponse<String> call(String user, String method, String path, String body) throws Exception {

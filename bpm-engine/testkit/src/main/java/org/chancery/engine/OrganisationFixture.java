@@ -2,11 +2,11 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -30,10 +30,10 @@ import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.integrity.ConformanceReport;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.node.EngineNode;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 
@@ -185,7 +185,7 @@ public final class OrganisationFixture implements AutoCloseable {
                         "\\[(\\w+)=([\\w/ ]*)]",
                         "<extensionElements><camunda:properties><camunda:property name=\"$1\" value=\"$2\"/>"
                                 + "</camunda:properties></extensionElements>");
-        return CaseServicesFixture.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return TestFiles.files("permits.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     public String submit(String service) {

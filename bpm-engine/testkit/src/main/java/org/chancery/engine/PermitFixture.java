@@ -24,10 +24,11 @@ import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.node.TimerSettings;
 import org.chancery.engine.api.notification.NotificationChannel;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 
@@ -126,8 +127,7 @@ public final class PermitFixture implements AutoCloseable {
         };
         ServiceBundle bundle = new ServiceBundle(
                 "permit",
-                CaseServicesFixture.files(
-                        "permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
+                TestFiles.files("permit.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE, "look.form", LOOK),
                 Map.of("promise", promise, "ask", ask));
         EngineConfig.Database database =
                 DatabaseFixture.in(directory.resolve(UUID.randomUUID().toString()));
@@ -158,7 +158,7 @@ public final class PermitFixture implements AutoCloseable {
 
     public String submitAndGrant(Actor applicant) {
         String number = submit(applicant);
-        complete(CaseServicesFixture.AMR_LI, number, Map.of("verdict", "grant"));
+        complete(TestActors.AMR_LI, number, Map.of("verdict", "grant"));
         return number;
     }
 

@@ -1,7 +1,7 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -14,9 +14,9 @@ import org.chancery.engine.api.bundle.ServiceTaskHandler;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
 import org.operaton.bpm.engine.HistoryService;
@@ -78,7 +78,7 @@ public final class RelocationServiceFixture {
     private RelocationServiceFixture() {}
 
     public static Map<String, byte[]> files(String bpmn) {
-        return CaseServicesFixture.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return TestFiles.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     /** @param welcome the handler that an arrival case runs for each message */

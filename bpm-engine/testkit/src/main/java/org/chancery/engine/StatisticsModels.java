@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.bundle.ServiceTaskHandler;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestFiles;
 
 /**
  * Two services for statistics tests. A permit is promised in ten hours, checked within one and taxed within ten; a
@@ -63,7 +63,7 @@ public final class StatisticsModels {
     }
 
     public static Map<String, byte[]> files(String bpmn) {
-        return CaseServicesFixture.files("permits.bpmn", bpmn, "apply.form", """
+        return TestFiles.files("permits.bpmn", bpmn, "apply.form", """
                 {"id":"apply","components":[{"type":"textfield","key":"district","properties":{"privacy":"public"}}]}""", "decide.form", """
                 {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""");
     }

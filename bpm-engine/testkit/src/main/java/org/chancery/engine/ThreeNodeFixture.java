@@ -1,7 +1,7 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -3,10 +3,10 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.InboxPermitFixture.CHIEF;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -42,7 +42,7 @@ import org.chancery.engine.api.task.InboxService.Scope;
 import org.chancery.engine.api.task.InboxService.Sort;
 import org.chancery.engine.api.task.InboxService.Urgency;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
@@ -144,7 +144,7 @@ class BulkTaskOperationTest {
         List<Future<Optional<String>>> requests = new ArrayList<>();
         try (ExecutorService clerks = Executors.newFixedThreadPool(6)) {
             for (int at = 0; at < 6; at++) {
-                Actor clerk = CaseServicesFixture.person("p-clerk-" + at, "amr", Role.CLERK, "amr");
+                Actor clerk = TestActors.person("p-clerk-" + at, "amr", Role.CLERK, "amr");
                 requests.add(clerks.submit(() -> {
                     together.await();
                     return inboxes.claimNext(clerk, ALL.withJurisdiction("22"), "")

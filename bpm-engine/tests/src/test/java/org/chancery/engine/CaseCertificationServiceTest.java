@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
 import static org.chancery.engine.LicenceNodeFixture.submit;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.OTHER_APPLICANT;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.WitnessProgress;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CheckerFailure;
 import org.chancery.ledger.Leaf;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CaseCertificationServiceTest {
 
     private static final String REASON = "登记决定已在纸质案卷中作出";
-    private static final Actor SECOND_ADMIN = CaseServicesFixture.person("p-admin-2", "it", Role.ADMINISTRATOR);
+    private static final Actor SECOND_ADMIN = TestActors.person("p-admin-2", "it", Role.ADMINISTRATOR);
 
     @TempDir
     private Path directory;

@@ -11,7 +11,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.api.value.CaseValueCodec;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,8 +39,7 @@ class CaseValuesRestTest {
     @AfterAll
     static void databaseEqualsTheLedger() throws Exception {
         try (OfficeFixture closing = office) {
-            assertThat(closing.node.audit(CaseServicesFixture.AUDITOR).differences())
-                    .isEmpty();
+            assertThat(closing.node.audit(TestActors.AUDITOR).differences()).isEmpty();
         }
     }
 

@@ -3,11 +3,11 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.DocumentFixture.QUOTA;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
-import static org.chancery.engine.cases.CaseServicesFixture.person;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.person;
 
 import java.util.List;
 import java.util.Set;

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.integrity.ConformanceReport;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.CaseConformance;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.engine.spi.privacy.PersonalValue;
@@ -166,7 +166,7 @@ class ComputedValuesTest {
         String filed = office.start("shown", Map.of("price", 1, "income", "10.10"));
         Actor auditor = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
-        assertThat(List.of(CaseServicesFixture.FOUNDER, auditor))
+        assertThat(List.of(TestActors.FOUNDER, auditor))
                 .map(reader -> office.node
                         .cases()
                         .view(reader, filed)

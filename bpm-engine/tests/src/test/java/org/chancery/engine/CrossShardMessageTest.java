@@ -7,9 +7,9 @@ import static org.chancery.engine.RelocationServiceFixture.form;
 import static org.chancery.engine.RelocationServiceFixture.steps;
 import static org.chancery.engine.RelocationServiceFixture.variable;
 import static org.chancery.engine.ShardedNodeFixture.EAST;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.DocumentFixture.MAX_DOCUMENT_BYTES;
 import static org.chancery.engine.DocumentFixture.pdf;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.OTHER_APPLICANT;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.time.Clock;
 import java.util.HashMap;

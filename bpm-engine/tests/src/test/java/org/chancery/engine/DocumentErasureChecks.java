@@ -2,12 +2,12 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
-import static org.chancery.engine.cases.CaseServicesFixture.person;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.OFFICER;
+import static org.chancery.engine.fixtures.TestActors.SECOND_OFFICER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.person;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

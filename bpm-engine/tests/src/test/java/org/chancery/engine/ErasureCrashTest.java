@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
+import static org.chancery.engine.fixtures.TestActors.OFFICER;
+import static org.chancery.engine.fixtures.TestActors.SECOND_OFFICER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

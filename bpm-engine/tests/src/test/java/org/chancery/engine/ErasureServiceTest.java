@@ -2,15 +2,15 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
-import static org.chancery.engine.cases.CaseServicesFixture.person;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.OFFICER;
+import static org.chancery.engine.fixtures.TestActors.OTHER_APPLICANT;
+import static org.chancery.engine.fixtures.TestActors.SECOND_OFFICER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.person;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,10 +6,11 @@ import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Ledger;
 
@@ -65,7 +66,7 @@ public final class ErrandServiceFixture {
     public static ServiceBundle bundle() {
         return new ServiceBundle(
                 "errand",
-                CaseServicesFixture.files("errand.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE),
+                TestFiles.files("errand.bpmn", BPMN, "apply.form", APPLY, "decide.form", DECIDE),
                 Map.of("withdraw", context -> context.setStatus(Status.WITHDRAWN)));
     }
 
@@ -79,7 +80,7 @@ public final class ErrandServiceFixture {
     public static String submit(Engine engine, String timeLimit) {
         return engine.cases()
                 .start(
-                        CaseServicesFixture.FOUNDER,
+                        TestActors.FOUNDER,
                         "errand",
                         Map.of("company", "天山乳业", "citizen", "650102199003074516", "patience", timeLimit),
                         "key " + engine.ledger().head().size());
@@ -87,7 +88,7 @@ public final class ErrandServiceFixture {
 
     /** Returns the id of the registrar's task in the case. */
     public static String task(Engine engine, String number) {
-        return engine.tasks().inbox(CaseServicesFixture.AMR_LI).stream()
+        return engine.tasks().inbox(TestActors.AMR_LI).stream()
                 .filter(task -> task.caseNumber().equals(number))
                 .map(UserTaskService.Task::id)
                 .findFirst()

@@ -7,10 +7,10 @@ import static org.chancery.engine.OrganisationFixture.CASHIER;
 import static org.chancery.engine.OrganisationFixture.CHIEF;
 import static org.chancery.engine.OrganisationFixture.COUNTER;
 import static org.chancery.engine.OrganisationFixture.SUPERUSER;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.OTHER_APPLICANT;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,10 +20,10 @@ import org.chancery.engine.api.cases.CaseService.Field;
 import org.chancery.engine.api.cases.CaseService.View;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.fixtures.TestFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,9 +145,7 @@ class HistoricCaseViewTest {
     @Test
     void everyKindOfWaitStateIsReconstructed() {
         ServiceBundle service = new ServiceBundle(
-                "waiting",
-                CaseServicesFixture.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE),
-                Map.of());
+                "waiting", TestFiles.files("waiting.bpmn", WAITING, "apply.form", APPLY, "note.form", NOTE), Map.of());
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 DatabaseFixture.in(directory),

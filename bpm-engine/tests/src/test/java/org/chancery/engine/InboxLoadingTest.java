@@ -1,9 +1,9 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package org.chancery.engine;
 
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.chancery.engine.api.task.InboxService.Filter;
 import org.chancery.engine.api.task.InboxService.Row;
 import org.chancery.engine.api.task.InboxService.Sort;
 import org.chancery.engine.api.task.UserTaskService;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestFiles;
 
 /** A service for inbox tests: one task for the registry, then one for the tax office. */
 final class InboxPermitFixture {
@@ -67,7 +67,7 @@ final class InboxPermitFixture {
     private InboxPermitFixture() {}
 
     static Map<String, byte[]> files(String columns) {
-        return CaseServicesFixture.files(
+        return TestFiles.files(
                 "permit.bpmn", BPMN.formatted(columns), "apply.form", APPLY, "check.form", CHECK, "tax.form", TAX);
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.TIMEOUT;
 import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.task;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -44,7 +44,7 @@ import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.Contact;
 import org.chancery.engine.api.notification.NotificationService.DeliveryStatus;
 import org.chancery.engine.api.sla.SlaPolicy;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
@@ -110,7 +110,7 @@ class JobFailoverIT extends ThreeNodeFixture {
         LedgerNode ledgerNode = LedgerNode.start(config(node));
         ServiceBundle bundle = new ServiceBundle(
                 "later",
-                CaseServicesFixture.files(
+                TestFiles.files(
                         "job.bpmn", BPMN.formatted("job", JOB),
                         "timer.bpmn", BPMN.formatted("timer", TIMER),
                         "clocked.bpmn", BPMN.formatted("clocked", CLOCKED),

@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,11 +14,11 @@ import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.verify.ReceiptVerdict;
@@ -60,7 +60,7 @@ class LongRecordTest {
         InMemoryLedger ledger = new InMemoryLedger();
         ServiceBundle bundle = new ServiceBundle(
                 "census",
-                CaseServicesFixture.files("census.bpmn", BPMN, "apply.form", APPLY),
+                TestFiles.files("census.bpmn", BPMN, "apply.form", APPLY),
                 Map.of("take", context -> context.setStatus(CaseService.Status.OPEN), "visit", context -> {}));
         EngineConfig config = TestEngines.config(DatabaseFixture.in(directory), bundle);
         try (Engine engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore())) {

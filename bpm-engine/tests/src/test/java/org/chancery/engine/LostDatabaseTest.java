@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
 import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.task;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.ProcessAdminFixture.BPMN;
 import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.api.admin.ProcessAdminService.Variable;
 import org.chancery.engine.api.cases.CaseService;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,7 +102,7 @@ class ManualInterventionTest {
                 "not-found", () -> operations.editVariable(ADMIN, number, "citizen", "", "Somebody", REASON));
         fixture.assertRejected(
                 "operation.role", () -> operations.editVariable(AMR_LI, number, "capital", "7654", "6", REASON));
-        Actor own = CaseServicesFixture.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
+        Actor own = TestActors.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
         fixture.assertRejected(
                 "operation.own-case", () -> operations.editVariable(own, number, "capital", "7654", "6", REASON));
 
@@ -254,7 +254,7 @@ class ManualInterventionTest {
         assertThat(preview.items()).hasSize(4);
         fixture.assertRejected("operation.unmapped", () -> fixture.startBatch(new DryRun(bare, preview.items(), 0)));
         // every item is rejected, because the requester is the applicant of these cases
-        Actor own = CaseServicesFixture.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
+        Actor own = TestActors.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
         String id = "00000000-0000-0000-0000-000000000001";
         operations.submitBatch(own, id, preview, Reason.MODEL_CORRECTED);
         assertThat(fixture.awaitBatch(id).failed()).isEqualTo(4);
@@ -317,7 +317,7 @@ class ManualInterventionTest {
                 .as("one person records nothing")
                 .containsExactly("migrated", "migrated");
 
-        Actor second = CaseServicesFixture.person("p-admin-2", "it", Actor.Role.ADMINISTRATOR);
+        Actor second = TestActors.person("p-admin-2", "it", Actor.Role.ADMINISTRATOR);
         DryRun confirmation = operations.dryRun(second, Request.confirmation(fixture.batch(given)));
         fixture.assertRejected("deviation.same-person", () -> fixture.startBatch(AUDITOR, confirmation, REASON));
         fixture.assertRejected("deviation.own-action", () -> fixture.startBatch(ADMIN, confirmation, REASON));

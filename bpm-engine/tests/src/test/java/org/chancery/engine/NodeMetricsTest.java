@@ -3,7 +3,7 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.LicenceNodeFixture.await;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
 
 import java.nio.file.Path;
 import java.time.Clock;

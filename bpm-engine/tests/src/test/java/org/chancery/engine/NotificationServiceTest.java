@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
 import static org.chancery.engine.PermitFixture.DAY;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.OFFICER;
+import static org.chancery.engine.fixtures.TestActors.SECOND_OFFICER;
 
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;

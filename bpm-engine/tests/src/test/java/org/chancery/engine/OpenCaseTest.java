@@ -7,8 +7,8 @@ import static org.chancery.engine.RelocationServiceFixture.RETRY;
 import static org.chancery.engine.RelocationServiceFixture.steps;
 import static org.chancery.engine.RelocationServiceFixture.variable;
 import static org.chancery.engine.ShardedNodeFixture.EAST;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,9 +30,9 @@ import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.api.workbench.BacktestService;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -374,7 +374,7 @@ class OpenCaseTest {
     @Test
     void targetInAnotherPackMustBeListedInTheManifest() throws Exception {
         deploy(text -> text, "source.bpmn");
-        Map<String, byte[]> files = CaseServicesFixture.files(
+        Map<String, byte[]> files = TestFiles.files(
                 "source.bpmn",
                 SOURCE,
                 "request.form",

@@ -6,9 +6,9 @@ import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
 import static org.chancery.engine.LicenceNodeFixture.await;
 import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.task;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;

@@ -2,10 +2,10 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -30,8 +30,9 @@ import org.chancery.engine.api.admin.ProcessAdminService.State;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.operaton.bpm.engine.ManagementService;
@@ -43,7 +44,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
  */
 final class ProcessAdminFixture implements AutoCloseable {
 
-    static final Actor OPERATOR = CaseServicesFixture.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
+    static final Actor OPERATOR = TestActors.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
 
     static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -119,7 +120,7 @@ final class ProcessAdminFixture implements AutoCloseable {
     }
 
     static Map<String, byte[]> files(String bpmn) {
-        return CaseServicesFixture.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
+        return TestFiles.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
     /** Starts the node without a job executor, so the test runs jobs itself. */

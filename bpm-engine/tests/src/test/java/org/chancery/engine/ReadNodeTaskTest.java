@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,13 +1,12 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +17,10 @@ import org.chancery.audit.CaseProofVerifier;
 import org.chancery.audit.CaseVerdict;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
-import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.cases.LicenceBundles;
-import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
-import org.chancery.engine.fixtures.TestEngines;
-import org.chancery.engine.node.EngineNode;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.CommittedValue.PersonalField;
@@ -33,7 +29,6 @@ import org.chancery.ledger.verify.ReceiptVerifier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that receipts disclose only the committed values a user may see, and always verify. */
 @EachDatabase
@@ -41,17 +36,13 @@ class ReceiptDisclosureTest {
 
     private static final String CITIZEN = "650102199003074516";
 
-    @TempDir
-    private Path directory;
-
-    private final InMemoryLedger ledger = new InMemoryLedger();
-    private final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
-    private Engine engine;
+    private final SharedEngine engine = SharedEngine.borrow(LicenceBundles.bundle(), LicenceBundles.checks());
+    private final InMemoryLedger ledger = engine.ledger;
+    private final InMemorySubjectKeyStore keys = engine.keys;
     private String number;
 
     @BeforeEach
     void submitAndDecide() {
-        engine = EngineNode.start(TestEngines.licenceConfig("engine-1", DatabaseFixture.in(directory)), ledger, keys);
         number = engine.cases().start(FOUNDER, "licence", LicenceBundles.application(), "r");
         String task = engine.tasks().inbox(AMR_LI).getFirst().id();
         engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant", "score", 7));

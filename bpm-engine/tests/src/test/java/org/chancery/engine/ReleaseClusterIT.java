@@ -3,8 +3,8 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.time.Duration;
 import java.time.LocalDate;

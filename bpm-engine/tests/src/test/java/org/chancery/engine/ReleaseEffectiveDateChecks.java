@@ -9,9 +9,9 @@ import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
 import static org.chancery.engine.ReleaseWorkflowFixture.assertRejected;
 import static org.chancery.engine.ReleaseWorkflowFixture.termsWithoutMigration;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.time.Instant;
 import java.time.LocalDate;

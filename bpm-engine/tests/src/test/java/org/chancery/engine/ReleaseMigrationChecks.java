@@ -5,8 +5,8 @@ import static org.chancery.engine.ReleaseNodeFixture.EAST;
 import static org.chancery.engine.ReleaseNodeFixture.WEST;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
 import static org.chancery.engine.ReleaseWorkflowFixture.assertRejected;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.util.List;
 import java.util.Map;

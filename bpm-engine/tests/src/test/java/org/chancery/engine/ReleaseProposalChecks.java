@@ -6,9 +6,9 @@ import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
 import static org.chancery.engine.ReleaseWorkflowFixture.IMMEDIATELY;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
 import static org.chancery.engine.ReleaseWorkflowFixture.assertRejected;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.util.List;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static org.chancery.engine.ReleaseWorkflowFixture.COLLEAGUE;
 import static org.chancery.engine.ReleaseWorkflowFixture.IMMEDIATELY;
 import static org.chancery.engine.ReleaseWorkflowFixture.REASON;
 import static org.chancery.engine.ReleaseWorkflowFixture.termsWithoutMigration;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -6,8 +6,8 @@ import static org.chancery.engine.RelocationServiceFixture.form;
 import static org.chancery.engine.RelocationServiceFixture.steps;
 import static org.chancery.engine.RelocationServiceFixture.variable;
 import static org.chancery.engine.ShardedNodeFixture.EAST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
 
 import java.nio.file.Path;
 import java.time.Clock;

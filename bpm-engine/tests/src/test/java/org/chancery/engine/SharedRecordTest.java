@@ -1,10 +1,10 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.OTHER_APPLICANT;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,11 +20,11 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Disclosure;
@@ -100,7 +100,7 @@ class SharedRecordTest {
     static void openHearing() {
         ServiceBundle bundle = new ServiceBundle(
                 "hearing",
-                CaseServicesFixture.files("hearing.bpmn", BPMN, "apply.form", APPLY, "open.form", OPEN),
+                TestFiles.files("hearing.bpmn", BPMN, "apply.form", APPLY, "open.form", OPEN),
                 Map.of(
                         "seat",
                         context -> context.setVariable(

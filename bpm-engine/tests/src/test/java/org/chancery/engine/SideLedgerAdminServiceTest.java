@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
 import static org.chancery.engine.LicenceNodeFixture.await;
 import static org.chancery.engine.LicenceNodeFixture.submit;
 import static org.chancery.engine.LicenceNodeFixture.task;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,12 +1,12 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.chancery.engine.api.task.InboxService.Scope;
 import org.chancery.engine.api.task.InboxService.Sort;
 import org.chancery.engine.api.task.InboxService.Urgency;
 import org.chancery.engine.api.task.InboxService.Value;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.junit.jupiter.api.Test;
 
@@ -132,8 +132,8 @@ abstract class TaskListChecks extends AbstractInboxChecks {
 
     @Test
     void substituteSeesTheAbsentUsersTasksUntilTheEnd() {
-        Actor away = CaseServicesFixture.person("p-away", "amr", Role.CLERK, "amr");
-        Actor deputy = CaseServicesFixture.person("p-deputy", "amr", Role.CLERK, "amr");
+        Actor away = TestActors.person("p-away", "amr", Role.CLERK, "amr");
+        Actor deputy = TestActors.person("p-deputy", "amr", Role.CLERK, "amr");
         OrganisationService organisation = engine().organisation();
         organisation.enrol(List.of(away, deputy));
         engine().tasks().claim(away, InboxPermitFixture.task(engine(), away, submit("14", "held", Map.of())));
@@ -155,7 +155,7 @@ abstract class TaskListChecks extends AbstractInboxChecks {
 
     @Test
     void positionConfinesTheListToItsJurisdictions() {
-        Actor local = CaseServicesFixture.person("p-local", "amr", Role.CLERK, "amr");
+        Actor local = TestActors.person("p-local", "amr", Role.CLERK, "amr");
         submit("1501", "near", Map.of());
         submit("1502", "far", Map.of());
         OrganisationService organisation = engine().organisation();

@@ -5,14 +5,19 @@ import java.util.Optional;
 import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.fixtures.TestFiles;
 
 /** Provides the licence test service to other packages. */
 public final class LicenceBundles {
 
+    private static final ServiceBundle PLAIN = bundle(LicenceModels.BPMN);
+    private static final ServiceBundle WITH_PERSONS = withPersons(LicenceModels.BPMN);
+    private static final Map<String, FieldValidator> CHECKS = Map.of("citizen-id", value -> Optional.empty());
+
     private LicenceBundles() {}
 
     public static ServiceBundle bundle() {
-        return bundle(LicenceModels.BPMN);
+        return PLAIN;
     }
 
     /** Returns a variant whose model declares no public facts. */
@@ -29,7 +34,7 @@ public final class LicenceBundles {
 
     /** Returns a variant with separate data subjects for the citizen, each holder and the registrar's notes. */
     public static ServiceBundle withPersons() {
-        return withPersons(LicenceModels.BPMN);
+        return WITH_PERSONS;
     }
 
     /** Returns the variant with separate data subjects and a retention period, in days after the case ends. */
@@ -67,7 +72,7 @@ public final class LicenceBundles {
     private static ServiceBundle bundle(String bpmn, String apply, String register, String supplement) {
         return new ServiceBundle(
                 "licence",
-                CaseServicesFixture.files(
+                TestFiles.files(
                         "licence.bpmn", bpmn,
                         "apply.form", apply,
                         "register.form", register,
@@ -81,15 +86,10 @@ public final class LicenceBundles {
     }
 
     public static Map<String, FieldValidator> checks() {
-        return Map.of("citizen-id", value -> Optional.empty());
+        return CHECKS;
     }
 
     public static Map<String, Object> application() {
         return LicenceModels.application();
-    }
-
-    /** Starts an ungated in-memory engine with this service deployed. */
-    public static CaseServicesFixture open() {
-        return LicenceModels.open();
     }
 }

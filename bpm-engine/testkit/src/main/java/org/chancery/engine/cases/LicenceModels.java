@@ -4,10 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.engine.api.bundle.FieldValidator;
+import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.fixtures.TestFiles;
 
 /** A small test service with two departments: application, registrar's decision, optional supplement, tax. */
-final class LicenceModels {
+public final class LicenceModels {
 
     static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -68,32 +71,30 @@ final class LicenceModels {
 
     static final Instant PROMISED = Instant.parse("2026-11-24T10:00:00Z");
 
+    public static final ServiceBundle SERVICE = new ServiceBundle(
+            "demo",
+            TestFiles.files(
+                    "licence.bpmn", BPMN,
+                    "apply.form", APPLY,
+                    "register.form", REGISTER,
+                    "supplement.form", SUPPLEMENT,
+                    "tax.form", TAX,
+                    "licence_zh_CN.properties", TEXTS,
+                    "licence_en.properties", "title=Licence\nfield.company=Company name\n"),
+            Map.of("promise", context -> {
+                context.setDeadlines(PROMISED, PROMISED.plusSeconds(3600));
+                context.setStatus(Status.OPEN);
+                context.setVariable(
+                        "initial", context.personalField("citizen").orElse("?").substring(0, 1));
+                context.setVariable("serial", context.registers().next("licences"));
+            }));
+
+    public static final Map<String, FieldValidator> CHECKS = Map.of(
+            "citizen-id", value -> value.endsWith("6") ? Optional.empty() : Optional.of("citizen-id.check-digit"));
+
     private LicenceModels() {}
 
-    static CaseServicesFixture open() {
-        return new CaseServicesFixture(
-                CaseServicesFixture.files(
-                        "licence.bpmn", BPMN,
-                        "apply.form", APPLY,
-                        "register.form", REGISTER,
-                        "supplement.form", SUPPLEMENT,
-                        "tax.form", TAX,
-                        "licence_zh_CN.properties", TEXTS,
-                        "licence_en.properties", "title=Licence\nfield.company=Company name\n"),
-                Map.of("promise", context -> {
-                    context.setDeadlines(PROMISED, PROMISED.plusSeconds(3600));
-                    context.setStatus(Status.OPEN);
-                    context.setVariable(
-                            "initial",
-                            context.personalField("citizen").orElse("?").substring(0, 1));
-                    context.setVariable("serial", context.registers().next("licences"));
-                }),
-                Map.of(
-                        "citizen-id",
-                        value -> value.endsWith("6") ? Optional.empty() : Optional.of("citizen-id.check-digit")));
-    }
-
-    static Map<String, Object> application() {
+    public static Map<String, Object> application() {
         return Map.of(
                 "company",
                 "天山乳业",

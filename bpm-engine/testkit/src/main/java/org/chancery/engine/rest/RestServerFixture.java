@@ -24,7 +24,7 @@ import org.chancery.engine.OrganisationFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.identity.ActorContext;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,13 +41,13 @@ public final class RestServerFixture implements AutoCloseable {
     private static final Actor LENT = new Actor("p-lent", "tax", Set.of(Role.CLERK), Set.of("it-worker", "worker"));
 
     private static final Map<String, Actor> ACTORS = Map.ofEntries(
-            Map.entry("founder", CaseServicesFixture.FOUNDER),
-            Map.entry("li", CaseServicesFixture.AMR_LI),
-            Map.entry("wang", CaseServicesFixture.AMR_WANG),
-            Map.entry("zhao", CaseServicesFixture.TAX_ZHAO),
-            Map.entry("admin", CaseServicesFixture.ADMIN),
-            Map.entry("analyst", CaseServicesFixture.ANALYST),
-            Map.entry("auditor", CaseServicesFixture.AUDITOR),
+            Map.entry("founder", TestActors.FOUNDER),
+            Map.entry("li", TestActors.AMR_LI),
+            Map.entry("wang", TestActors.AMR_WANG),
+            Map.entry("zhao", TestActors.TAX_ZHAO),
+            Map.entry("admin", TestActors.ADMIN),
+            Map.entry("analyst", TestActors.ANALYST),
+            Map.entry("auditor", TestActors.AUDITOR),
             Map.entry("worker", WORKER),
             Map.entry("rival", RIVAL),
             Map.entry("almighty", OrganisationFixture.SUPERUSER),

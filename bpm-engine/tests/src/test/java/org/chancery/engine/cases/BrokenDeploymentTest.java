@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -13,6 +13,8 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.EngineException.ModelRefused;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.deployment.DefaultModelService;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,11 +31,11 @@ class BrokenDeploymentTest {
             + " targetNamespace='t'><process id='new' isExecutable='true'><startEvent id='s'/>"
             + "<sequenceFlow id='f' sourceRef='s' targetRef='e'/><endEvent id='e'/></process></definitions>";
 
-    private CaseServicesFixture fixture;
+    private SharedEngine fixture;
 
     @BeforeEach
     void open() {
-        fixture = LicenceModels.open();
+        fixture = SharedEngine.borrow();
     }
 
     @AfterEach
@@ -52,7 +54,7 @@ class BrokenDeploymentTest {
     void unreadableFileIsRejectedAndPagesStillWork(String file, String content, String code) {
         long before =
                 fixture.engine.getRepositoryService().createDeploymentQuery().count();
-        Map<String, byte[]> files = CaseServicesFixture.files("new.bpmn", PROCESS, file, content);
+        Map<String, byte[]> files = TestFiles.files("new.bpmn", PROCESS, file, content);
         assertThatThrownBy(() -> fixture.models().deploy(ANALYST, "new", files))
                 .isInstanceOfSatisfying(
                         ModelRefused.class,

@@ -1,13 +1,16 @@
 package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.chancery.engine.EachDatabase;
+import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.deployment.DeploymentGuard;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestFiles;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.impl.persistence.deploy.cache.DeploymentCache;
 
@@ -41,14 +44,16 @@ class CalledCaseTest {
     @Test
     void businessKeyOfAModelLeadsToNoOtherCase() {
         List<String> caseNumbers = new ArrayList<>();
-        try (CaseServicesFixture fixture = new CaseServicesFixture(
-                CaseServicesFixture.files(
-                        "licence.bpmn", LicenceModels.BPMN,
-                        "apply.form", LicenceModels.APPLY,
-                        "register.form", LicenceModels.REGISTER,
-                        "supplement.form", LicenceModels.SUPPLEMENT,
-                        "tax.form", LicenceModels.TAX),
-                Map.of("promise", context -> caseNumbers.add(context.caseNumber())),
+        try (SharedEngine fixture = SharedEngine.borrow(
+                new ServiceBundle(
+                        "demo",
+                        TestFiles.files(
+                                "licence.bpmn", LicenceModels.BPMN,
+                                "apply.form", LicenceModels.APPLY,
+                                "register.form", LicenceModels.REGISTER,
+                                "supplement.form", LicenceModels.SUPPLEMENT,
+                                "tax.form", LicenceModels.TAX),
+                        Map.of("promise", context -> caseNumbers.add(context.caseNumber()))),
                 LicenceBundles.checks())) {
             String other = fixture.submit("other");
             DeploymentCache cache = fixture.configuration.getDeploymentCache();

@@ -1,13 +1,15 @@
 package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.util.Map;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestFiles;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,12 +33,12 @@ class CalledProcessPrivacyTest {
 
     @Test
     void encryptedValueIsNotShownInAnotherFormsPublicField() {
-        try (CaseServicesFixture fixture = LicenceModels.open()) {
+        try (SharedEngine fixture = SharedEngine.borrow()) {
             fixture.models()
                     .deploy(
                             ANALYST,
                             "called",
-                            CaseServicesFixture.files(
+                            TestFiles.files(
                                     "called.bpmn",
                                     BPMN.formatted(
                                             "called",
@@ -53,7 +55,7 @@ class CalledProcessPrivacyTest {
                     .deploy(
                             ANALYST,
                             "calling",
-                            CaseServicesFixture.files(
+                            TestFiles.files(
                                     "calling.bpmn",
                                     BPMN.formatted(
                                             "calling",

@@ -2,10 +2,10 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.cases.CaseService.Field;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.junit.jupiter.api.Test;
 
 /** Tests that users see only the non-personal fields that their role in the case requires. */
@@ -23,7 +24,7 @@ class CaseFieldVisibilityTest {
 
     @Test
     void departmentsKnowTheApplicationTheirOwnFormsAndWhatTheOthersDecided() {
-        try (CaseServicesFixture fixture = LicenceModels.open()) {
+        try (SharedEngine fixture = SharedEngine.borrow()) {
             String number = fixture.cases().start(FOUNDER, "licence", LicenceModels.application(), "sight");
             complete(fixture, AMR_LI, Map.of("verdict", "grant", "score", 7));
             assertThat(visibleFields(fixture, TAX_ZHAO, number))
@@ -46,7 +47,7 @@ class CaseFieldVisibilityTest {
 
     @Test
     void membershipOfAnotherOrganisationsGroupShowsNoCases() {
-        try (CaseServicesFixture fixture = LicenceModels.open()) {
+        try (SharedEngine fixture = SharedEngine.borrow()) {
             String number = fixture.cases().start(FOUNDER, "licence", LicenceModels.application(), "lent");
             Actor lent = new Actor("p-lent", "tax", Set.of(Role.CLERK), Set.of("amr"));
             assertThat(fixture.cases().list(lent, "", 0, 10)).isEmpty();
@@ -77,11 +78,11 @@ class CaseFieldVisibilityTest {
         assertThat(recent.find(1)).isEmpty();
     }
 
-    private static void complete(CaseServicesFixture fixture, Actor clerk, Map<String, Object> values) {
+    private static void complete(SharedEngine fixture, Actor clerk, Map<String, Object> values) {
         fixture.tasks().complete(clerk, fixture.tasks().inbox(clerk).get(0).id(), values);
     }
 
-    private static List<String> visibleFields(CaseServicesFixture fixture, Actor actor, String number) {
+    private static List<String> visibleFields(SharedEngine fixture, Actor actor, String number) {
         return fixture.cases().view(actor, number).fields().stream()
                 .map(Field::name)
                 .toList();

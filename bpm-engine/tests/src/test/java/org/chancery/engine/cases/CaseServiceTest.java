@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.OTHER_APPLICANT;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -36,6 +36,8 @@ import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.CaseService.Field;
 import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestActors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,11 +47,11 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class CaseServiceTest {
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
 
     @BeforeAll
     static void open() {
-        fixture = LicenceModels.open();
+        fixture = SharedEngine.borrow();
     }
 
     @AfterAll
@@ -217,7 +219,7 @@ class CaseServiceTest {
 
     @Test
     void erasedPersonsFieldsAreReportedAsErased() {
-        Actor leaver = CaseServicesFixture.person("p-leaver", "public", Role.APPLICANT);
+        Actor leaver = TestActors.person("p-leaver", "public", Role.APPLICANT);
         String number = fixture.cases().start(leaver, "licence", LicenceModels.application(), "leave");
         fixture.keys.erase("p-leaver");
         assertThat(fixture.cases().view(leaver, number).fields())

@@ -11,7 +11,11 @@ import java.util.concurrent.Future;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestActors;
+import org.chancery.engine.fixtures.TestFiles;
 import org.junit.jupiter.api.Test;
 
 /** Tests that departments can complete parallel tasks concurrently without conflicts. */
@@ -22,17 +26,17 @@ class ConcurrentTaskCompletionTest {
 
     @Test
     void branchesCompletedAtTheSameMomentAreAllRecorded() throws Exception {
-        try (CaseServicesFixture fixture = new CaseServicesFixture(
-                        CaseServicesFixture.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM),
-                        Map.of(),
+        try (SharedEngine fixture = SharedEngine.borrow(
+                        new ServiceBundle(
+                                "demo", TestFiles.files("side.bpmn", bpmn(DEPARTMENTS), "ask.form", FORM), Map.of()),
                         Map.of());
                 var clerks = Executors.newFixedThreadPool(DEPARTMENTS.size())) {
             for (int round = 0; round < 6; round++) {
-                String number = fixture.cases().start(CaseServicesFixture.FOUNDER, "side", Map.of(), "round " + round);
+                String number = fixture.cases().start(TestActors.FOUNDER, "side", Map.of(), "round " + round);
                 CyclicBarrier together = new CyclicBarrier(DEPARTMENTS.size());
                 List<Future<?>> all = new ArrayList<>();
                 for (String department : DEPARTMENTS) {
-                    Actor clerk = CaseServicesFixture.person("p-" + department, department, Role.CLERK, department);
+                    Actor clerk = TestActors.person("p-" + department, department, Role.CLERK, department);
                     String task = fixture.tasks().inbox(clerk).get(0).id();
                     all.add(clerks.submit(() -> {
                         together.await();
@@ -43,9 +47,7 @@ class ConcurrentTaskCompletionTest {
                 for (Future<?> each : all) {
                     each.get();
                 }
-                assertThat(fixture.cases()
-                                .view(CaseServicesFixture.FOUNDER, number)
-                                .tokens())
+                assertThat(fixture.cases().view(TestActors.FOUNDER, number).tokens())
                         .isEmpty();
             }
         }
@@ -53,14 +55,14 @@ class ConcurrentTaskCompletionTest {
 
     @Test
     void inboxCanBeOpenedWhileItsTasksAreBeingCompleted() throws Exception {
-        try (CaseServicesFixture fixture = new CaseServicesFixture(
-                        CaseServicesFixture.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM),
-                        Map.of(),
+        try (SharedEngine fixture = SharedEngine.borrow(
+                        new ServiceBundle(
+                                "demo", TestFiles.files("side.bpmn", bpmn(List.of("tax")), "ask.form", FORM), Map.of()),
                         Map.of());
                 var worker = Executors.newSingleThreadExecutor()) {
-            Actor clerk = CaseServicesFixture.person("p-tax", "tax", Role.CLERK, "tax");
+            Actor clerk = TestActors.person("p-tax", "tax", Role.CLERK, "tax");
             for (int number = 0; number < 40; number++) {
-                fixture.cases().start(CaseServicesFixture.FOUNDER, "side", Map.of(), "case " + number);
+                fixture.cases().start(TestActors.FOUNDER, "side", Map.of(), "case " + number);
             }
             List<String> tasks = fixture.tasks().inbox(clerk).stream()
                     .map(UserTaskService.Task::id)

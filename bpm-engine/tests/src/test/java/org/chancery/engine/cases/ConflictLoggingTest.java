@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -23,7 +24,7 @@ class ConflictLoggingTest {
         String thread = Thread.currentThread().getName();
         ListAppender<ILoggingEvent> warnings = new ListAppender<>();
         warnings.start();
-        try (CaseServicesFixture fixture = LicenceModels.open()) {
+        try (SharedEngine fixture = SharedEngine.borrow()) {
             CommandExecutor commands = ((ProcessEngineConfigurationImpl) fixture.engine.getProcessEngineConfiguration())
                     .getCommandExecutorTxRequired();
             logger.setLevel(Level.WARN);

@@ -2,10 +2,10 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -23,6 +23,7 @@ import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService.Field;
 import org.chancery.engine.api.cases.CaseService.Field.State;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,12 +36,12 @@ class DataSubjectKeysTest {
     private static final Map<String, Object> WANG = Map.of("name", "王胡杨", "id", "2");
     private static final Map<String, Object> CHEN = Map.of("name", "陈思远", "id", "3");
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
 
     @BeforeAll
     static void open() {
         ServiceBundle service = LicenceBundles.withPersons();
-        fixture = new CaseServicesFixture(service.resources(), service.handlers(), LicenceBundles.checks());
+        fixture = SharedEngine.borrow(service, LicenceBundles.checks());
     }
 
     @AfterAll
@@ -52,7 +53,7 @@ class DataSubjectKeysTest {
         return submit(fixture, key);
     }
 
-    private static String submit(CaseServicesFixture target, String key) {
+    private static String submit(SharedEngine target, String key) {
         Map<String, Object> form = new HashMap<>(LicenceModels.application());
         form.put("holders", List.of(LI, WANG));
         form.put("plans", "奶制品");
@@ -60,7 +61,7 @@ class DataSubjectKeysTest {
     }
 
     /** Returns the digest used to detect a repeated submission. */
-    private static String submissionDigest(CaseServicesFixture target, String number) throws Exception {
+    private static String submissionDigest(SharedEngine target, String number) throws Exception {
         try (Connection connection = target.connection();
                 PreparedStatement query =
                         connection.prepareStatement("select SUBMITTED_CONTENT_ from CH_CASE where NUMBER_ = ?")) {
@@ -297,8 +298,7 @@ class DataSubjectKeysTest {
     void duplicateDetectionNeedsTheSubjectKeys() throws Exception {
         String number = submit("17");
         ServiceBundle service = LicenceBundles.withPersons();
-        try (CaseServicesFixture elsewhere =
-                new CaseServicesFixture(service.resources(), service.handlers(), LicenceBundles.checks())) {
+        try (SharedEngine elsewhere = SharedEngine.borrow(service, LicenceBundles.checks())) {
             assertThat(submissionDigest(elsewhere, submit(elsewhere, "17")))
                     .as("the same person, key and form, but other keys of persons")
                     .isNotEqualTo(submissionDigest(fixture, number));

@@ -1,13 +1,14 @@
 package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.sql.Connection;
 import java.util.Map;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.bundle.ServiceTaskHandler;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +24,8 @@ class DerivedPersonalDataTest {
             promise.run(context);
             context.setPersonalField("ofAge", "citizen", "false");
         });
-        try (CaseServicesFixture fixture =
-                new CaseServicesFixture(service.resources(), handlers, LicenceBundles.checks())) {
+        try (SharedEngine fixture = SharedEngine.borrow(
+                new ServiceBundle("demo", service.resources(), handlers), LicenceBundles.checks())) {
             String number = fixture.cases().start(FOUNDER, "licence", LicenceModels.application(), "found");
             String person;
             try (Connection connection = fixture.connection()) {

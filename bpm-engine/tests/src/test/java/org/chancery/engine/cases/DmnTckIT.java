@@ -20,6 +20,8 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.ValueKind;
 import org.chancery.engine.expression.DmnDom;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,7 @@ class DmnTckIT {
 
     @Test
     void passesTheTck() throws IOException {
-        try (CaseServicesFixture fixture = LicenceModels.open()) {
+        try (SharedEngine fixture = SharedEngine.borrow()) {
             Map<Verdict, Integer> second = runLevel(fixture, 2);
             Map<Verdict, Integer> third = runLevel(fixture, 3);
             Files.write(Path.of("target/dmn-tck.txt"), report);
@@ -63,7 +65,7 @@ class DmnTckIT {
         }
     }
 
-    private Map<Verdict, Integer> runLevel(CaseServicesFixture fixture, int level) throws IOException {
+    private Map<Verdict, Integer> runLevel(SharedEngine fixture, int level) throws IOException {
         Map<Verdict, Integer> counts = new TreeMap<>();
         try (Stream<Path> files =
                 Files.walk(Path.of(System.getProperty("chancery.tck"), "compliance-level-" + level))) {
@@ -78,14 +80,14 @@ class DmnTckIT {
         return counts;
     }
 
-    private List<Verdict> runFile(CaseServicesFixture fixture, Path file) throws IOException {
+    private List<Verdict> runFile(SharedEngine fixture, Path file) throws IOException {
         Element tests = DmnDom.parse(Files.readAllBytes(file));
         String name =
                 DmnDom.child(tests, "modelName").orElseThrow().getTextContent().strip();
         byte[] model = Files.readAllBytes(file.resolveSibling(name));
         List<Element> cases = DmnDom.children(tests, "testCase");
         try {
-            fixture.models().deploy(CaseServicesFixture.ANALYST, name, Map.of(name, model));
+            fixture.models().deploy(TestActors.ANALYST, name, Map.of(name, model));
         } catch (EngineException.ModelRefused refused) {
             report.add("REFUSED %s, %d cases: %s"
                     .formatted(
@@ -122,7 +124,7 @@ class DmnTckIT {
         return verdicts;
     }
 
-    private Verdict run(CaseServicesFixture fixture, String file, Element test, Element result, Element decision) {
+    private Verdict run(SharedEngine fixture, String file, Element test, Element result, Element decision) {
         if (test.hasAttribute("invocableName")) {
             report.add("SERVICE_CALL " + file + " " + test.getAttribute("id"));
             return Verdict.SERVICE_CALL;

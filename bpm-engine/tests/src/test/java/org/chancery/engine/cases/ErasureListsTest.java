@@ -10,6 +10,8 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.erasure.ErasureService.Erasure;
 import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 import org.chancery.engine.api.erasure.ErasureService.State;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.ErasureRepository;
 import org.junit.jupiter.api.Test;
@@ -40,9 +42,8 @@ class ErasureListsTest {
 
     @Test
     void onlyScreenListsAreLimitedAndPendingRequestsComeFirst() {
-        try (CaseServicesFixture fixture = new CaseServicesFixture(
-                LicenceBundles.bundle().resources(), LicenceBundles.bundle().handlers(), LicenceBundles.checks())) {
-            new CommandTransactionRunner(fixture.configuration).execute(CaseServicesFixture.OFFICER, connection -> {
+        try (SharedEngine fixture = SharedEngine.borrow(LicenceBundles.bundle(), LicenceBundles.checks())) {
+            new CommandTransactionRunner(fixture.configuration).execute(TestActors.OFFICER, connection -> {
                 ErasureRepository erasures = new ErasureRepository(connection);
                 erasures.insert(erasure("oldest", State.REQUESTED, 0));
                 for (int i = 1; i <= MORE_THAN_LISTED; i++) {

@@ -3,7 +3,7 @@ package org.chancery.engine.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -25,6 +25,8 @@ import org.chancery.engine.conformance.FeelEvaluator;
 import org.chancery.engine.conformance.ModelExpression;
 import org.chancery.engine.conformance.ProcessModelParser;
 import org.chancery.engine.expression.FeelExpression;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.scripting.CommandBudget;
 import org.junit.jupiter.api.AfterAll;
@@ -66,11 +68,11 @@ class ExpressionLimitsTest {
               </process>
             </definitions>""";
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
 
     @BeforeAll
     static void open() {
-        fixture = LicenceModels.open();
+        fixture = SharedEngine.borrow();
     }
 
     @AfterAll
@@ -85,7 +87,7 @@ class ExpressionLimitsTest {
     }
 
     private static void deploy(String name, String content) {
-        fixture.models().deploy(ANALYST, name, CaseServicesFixture.files(name, content));
+        fixture.models().deploy(ANALYST, name, TestFiles.files(name, content));
     }
 
     @Test

@@ -2,9 +2,9 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.util.List;
 import java.util.Map;
@@ -14,6 +14,7 @@ import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.workbench.ModelCheckService;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,13 +30,13 @@ class ModelCheckServiceTest {
             "tax.form", LicenceModels.TAX,
             "usual.scenario", "not deployed"));
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
     private static ModelCheckService checks;
 
     @BeforeAll
     static void open() {
-        fixture = LicenceModels.open();
-        checks = fixture.services.services().service(ModelCheckService.class);
+        fixture = SharedEngine.borrow();
+        checks = fixture.service(ModelCheckService.class);
     }
 
     @AfterAll

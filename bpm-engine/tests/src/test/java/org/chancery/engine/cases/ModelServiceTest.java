@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
 
 import java.security.MessageDigest;
 import java.sql.Connection;
@@ -20,6 +20,8 @@ import org.chancery.engine.api.EngineException.ModelRefused;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,11 +30,11 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class ModelServiceTest {
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
 
     @BeforeAll
     static void open() {
-        fixture = LicenceModels.open();
+        fixture = SharedEngine.borrow();
     }
 
     @AfterAll
@@ -43,9 +45,9 @@ class ModelServiceTest {
     @Test
     void modelsAreDeployedByAnalystsOnceAndOnlyIfTheyChanged() {
         List<ModelService.Version> before = fixture.models().versions();
-        fixture.services.deployServices().run();
+        fixture.components().deployServices().run();
         assertThat(fixture.models().versions()).isEqualTo(before);
-        Map<String, byte[]> other = CaseServicesFixture.files(
+        Map<String, byte[]> other = TestFiles.files(
                 "other.bpmn",
                         LicenceModels.BPMN.replace("licence", "other").replace("formRef=\"apply\"", "formRef=\"a\""),
                 "a.form", LicenceModels.APPLY.replace("\"apply\"", "\"a\""),
@@ -99,7 +101,7 @@ class ModelServiceTest {
     void hostileModelIsRejectedAtEveryEntryPoint() {
         long before =
                 fixture.engine.getRepositoryService().createDeploymentQuery().count();
-        Map<String, byte[]> hostile = CaseServicesFixture.files(
+        Map<String, byte[]> hostile = TestFiles.files(
                 "evil.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'>"
                         + "<process id='evil' isExecutable='true'><startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='t'/>"
@@ -134,7 +136,7 @@ class ModelServiceTest {
     /** The XML rule reports the event definition; the check of the parsed model reports the event. */
     @Test
     void shellBehindAMessageIsRejectedByBothLocks() {
-        Map<String, byte[]> hostile = CaseServicesFixture.files(
+        Map<String, byte[]> hostile = TestFiles.files(
                 "shell.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'"
                         + " xmlns:camunda='http://camunda.org/schema/1.0/bpmn'>"
@@ -155,7 +157,7 @@ class ModelServiceTest {
     /** The parser would need a library that is not shipped. The model must be rejected without breaking the node. */
     @Test
     void mailTaskIsRejectedByName() {
-        Map<String, byte[]> hostile = CaseServicesFixture.files(
+        Map<String, byte[]> hostile = TestFiles.files(
                 "mail.bpmn",
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'"
                         + " xmlns:camunda='http://camunda.org/schema/1.0/bpmn'>"

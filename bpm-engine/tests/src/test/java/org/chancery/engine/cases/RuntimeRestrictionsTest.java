@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,11 +16,11 @@ import org.operaton.bpm.engine.variable.Variables;
 /** Tests that variables, expressions and scripts are also restricted at run time, regardless of the model. */
 class RuntimeRestrictionsTest {
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
 
     @BeforeAll
     static void open() {
-        fixture = LicenceModels.open();
+        fixture = SharedEngine.borrow();
     }
 
     @AfterAll

@@ -2,7 +2,7 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

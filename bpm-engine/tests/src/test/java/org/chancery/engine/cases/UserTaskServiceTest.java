@@ -2,12 +2,12 @@ package org.chancery.engine.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.OTHER_APPLICANT;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.OTHER_APPLICANT;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +25,8 @@ import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestActors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,11 +35,11 @@ import org.junit.jupiter.api.Test;
 @EachDatabase
 class UserTaskServiceTest {
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
 
     @BeforeAll
     static void open() {
-        fixture = LicenceModels.open();
+        fixture = SharedEngine.borrow();
     }
 
     @AfterAll
@@ -162,7 +164,7 @@ class UserTaskServiceTest {
             if (claimed) {
                 fixture.tasks().claim(AMR_LI, task);
             }
-            for (Actor outsider : List.of(FOUNDER, CaseServicesFixture.OTHER_APPLICANT, TAX_ZHAO)) {
+            for (Actor outsider : List.of(FOUNDER, TestActors.OTHER_APPLICANT, TAX_ZHAO)) {
                 assertThatThrownBy(() -> fixture.tasks().release(outsider, task))
                         .isInstanceOfSatisfying(
                                 NotPermitted.class, e -> assertThat(e.details()).doesNotContainKey("by"));

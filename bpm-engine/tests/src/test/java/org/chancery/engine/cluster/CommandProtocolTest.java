@@ -3,7 +3,7 @@ package org.chancery.engine.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -21,11 +21,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.chancery.engine.api.model.ModelService;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceProxies;
 import org.chancery.engine.command.ServiceRegistry;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.chancery.engine.membership.MembershipApprovalService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,13 +34,13 @@ import org.junit.jupiter.api.Test;
 /** Tests the commands of all services as they travel between nodes. */
 class CommandProtocolTest {
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
     private static ServiceRegistry registry;
 
     @BeforeAll
     static void open() {
-        fixture = LicenceBundles.open();
-        registry = fixture.services.registry();
+        fixture = SharedEngine.borrow();
+        registry = fixture.components().registry();
         registry.register(
                 MembershipApprovalService.class,
                 new ServiceProxies(type -> type, call -> null).service(MembershipApprovalService.class));

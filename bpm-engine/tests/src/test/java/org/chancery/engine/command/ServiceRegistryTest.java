@@ -9,7 +9,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.node.EngineServices;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.junit.jupiter.api.Test;
 
 class ServiceRegistryTest {
@@ -111,8 +111,8 @@ class ServiceRegistryTest {
 
         for (EngineServices services : List.of(registry.proxies(chain), registry.crossShardProxies(chain))) {
             Vault vault = services.service(Vault.class);
-            assertThat(vault.read(CaseServicesFixture.AUDITOR)).isEqualTo("content");
-            assertThatThrownBy(() -> vault.read(CaseServicesFixture.ADMIN)).hasMessageContaining("role-required");
+            assertThat(vault.read(TestActors.AUDITOR)).isEqualTo("content");
+            assertThatThrownBy(() -> vault.read(TestActors.ADMIN)).hasMessageContaining("role-required");
             assertThatThrownBy(() -> vault.read(null)).hasMessageContaining("role-required");
         }
     }
@@ -121,7 +121,7 @@ class ServiceRegistryTest {
     void undeclaredMethodIsDenied() {
         EngineServices services = new ServiceProxies(type -> type, new AuthorizationInterceptor(call -> "content"));
 
-        assertThatThrownBy(() -> services.service(Undeclared.class).read(CaseServicesFixture.ADMIN))
+        assertThatThrownBy(() -> services.service(Undeclared.class).read(TestActors.ADMIN))
                 .hasMessageContaining("role-required");
     }
 }

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.fixtures.InMemoryLedger;
-import org.chancery.engine.h2.H2ConnectionPool;
-import org.chancery.engine.recovery.GatedEngineFixture;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.migration.MigrationPlanBuilder;
@@ -24,14 +23,10 @@ import org.operaton.bpm.engine.task.Task;
 /** Runs shorthand models on the real engine from textual actions, and returns the resulting records. */
 final class ScriptedEngineFixture implements AutoCloseable {
 
-    private final InMemoryLedger ledger = new InMemoryLedger();
-    private final GatedEngineFixture node;
+    private final SharedEngine node = SharedEngine.borrowWithoutServices();
+    private final InMemoryLedger ledger = node.ledger;
     private final List<byte[]> files = new ArrayList<>();
     private String instance = "";
-
-    ScriptedEngineFixture() throws Exception {
-        node = new GatedEngineFixture(ledger, H2ConnectionPool.inMemory());
-    }
 
     void deploy(String name, String content) {
         files.add(content.getBytes(StandardCharsets.UTF_8));

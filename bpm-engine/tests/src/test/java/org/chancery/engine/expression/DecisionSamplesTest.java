@@ -10,7 +10,7 @@ import java.util.Map;
 import org.chancery.engine.OfficeFixture;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.value.CaseValues;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,10 +107,7 @@ class DecisionSamplesTest {
         assertConformant(number, "route", "review");
         assertThat(office.check(number).premises())
                 .anyMatch(premise -> premise.element().equals("rule"));
-        assertThat(office.node
-                        .cases()
-                        .auditTrail(CaseServicesFixture.AUDITOR, number)
-                        .toString())
+        assertThat(office.node.cases().auditTrail(TestActors.AUDITOR, number).toString())
                 .contains("personal-t")
                 .doesNotContain("personal-t-r0", "inputs", "outputs");
         assertThat(office.node

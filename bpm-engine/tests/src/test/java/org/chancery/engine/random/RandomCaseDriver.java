@@ -12,7 +12,7 @@ import java.util.Random;
 import org.chancery.engine.OfficeFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.json.JsonCodec;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.junit.jupiter.api.function.Executable;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.ProcessEngine;
@@ -88,7 +88,7 @@ final class RandomCaseDriver {
                 .createTaskQuery()
                 .processInstanceId(process)
                 .list()) {
-            Actor actor = task.getAssignee() == null ? CaseServicesFixture.AMR_LI : CaseServicesFixture.FOUNDER;
+            Actor actor = task.getAssignee() == null ? TestActors.AMR_LI : TestActors.FOUNDER;
             actions.add(new Action(
                     task.getTaskDefinitionKey(),
                     () -> office.node

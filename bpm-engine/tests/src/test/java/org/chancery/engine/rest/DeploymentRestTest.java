@@ -8,8 +8,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.cases.CaseServicesFixture;
-import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.api.workbench.ReleaseService;
+import org.chancery.engine.fixtures.SharedEngine;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,16 +25,16 @@ class DeploymentRestTest {
     @TempDir
     private static Path directory;
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
     private static RestServerFixture server;
 
     @BeforeAll
     static void start() throws LifecycleException {
-        fixture = LicenceBundles.open();
+        fixture = SharedEngine.borrow();
         EngineRestServletSetup parts = new EngineRestServletSetup(
                 RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks(), new DisclosureGate())),
                 fixture.cases(),
-                fixture.releases());
+                fixture.service(ReleaseService.class));
         server = new RestServerFixture(parts.servlet(), parts.filter(), parts.listener(), directory);
     }
 

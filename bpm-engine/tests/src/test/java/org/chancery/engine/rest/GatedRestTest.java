@@ -2,8 +2,8 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -16,8 +16,8 @@ import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.node.EngineAvailability;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.junit.jupiter.api.AfterAll;
@@ -154,7 +154,7 @@ class GatedRestTest {
                 () -> jobs.deleteJob(timer.getId()),
                 () -> jobs.setJobRetries(1).jobId(timer.getId()).dueDate(past).execute())) {
             assertThatThrownBy(action).hasMessageContaining("case.timer-not-due");
-            assertThatThrownBy(() -> ActorContext.runAs(CaseServicesFixture.ADMIN, () -> call(action)))
+            assertThatThrownBy(() -> ActorContext.runAs(TestActors.ADMIN, () -> call(action)))
                     .hasMessageContaining("case.timer-not-due");
         }
         assertThat(timer(number).getDuedate()).isEqualTo(timer.getDuedate());
@@ -286,11 +286,7 @@ class GatedRestTest {
     /** Starts a case and advances it to the external task. */
     private static String startCaseAwaitingWorker() {
         String number = ErrandServiceFixture.submit(node, "P30D");
-        node.tasks()
-                .complete(
-                        CaseServicesFixture.AMR_LI,
-                        ErrandServiceFixture.task(node, number),
-                        Map.of("verdict", "grant"));
+        node.tasks().complete(TestActors.AMR_LI, ErrandServiceFixture.task(node, number), Map.of("verdict", "grant"));
         return number;
     }
 

@@ -2,9 +2,9 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.OrganisationFixture.SUPERUSER;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_WANG;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

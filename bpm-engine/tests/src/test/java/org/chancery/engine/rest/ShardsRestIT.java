@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.node.ShardedEngine;
@@ -64,7 +64,7 @@ class ShardsRestIT {
             assertThat(post(server, "li", EAST + "/task/" + task + "/claim", "{}")
                             .statusCode())
                     .isEqualTo(204);
-            RETRY.complete(engine.tasks(), CaseServicesFixture.AMR_LI, task, Map.of("verdict", "grant"));
+            RETRY.complete(engine.tasks(), TestActors.AMR_LI, task, Map.of("verdict", "grant"));
 
             assertThat(post(server, "worker", FETCH, WORK).body()).isEqualTo("[]");
             assertThat(post(server, "tax-worker", EAST + FETCH, WORK).body()).contains("rest.worker-topic");

@@ -13,10 +13,10 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.integrity.OfflineAuditResult;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
@@ -79,7 +79,7 @@ class WorkerReportsTest {
                 keys);
         EngineRestEndpoint rest = EngineRestEndpoint.of(engine);
         server = new RestServerFixture(rest.servlet(), rest.filter(), rest.listener(), directory.resolve("tomcat"));
-        engine.cases().start(CaseServicesFixture.FOUNDER, "outside", Map.of("company", "x"), "a");
+        engine.cases().start(TestActors.FOUNDER, "outside", Map.of("company", "x"), "a");
     }
 
     @AfterEach

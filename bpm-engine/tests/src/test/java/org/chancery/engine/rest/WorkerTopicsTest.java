@@ -10,8 +10,8 @@ import java.util.Map;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.ErrandServiceFixture;
 import org.chancery.engine.api.cases.CaseService.Status;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.junit.jupiter.api.AfterAll;
@@ -68,10 +68,7 @@ class WorkerTopicsTest {
         assertThat(call("worker", "POST", path(number) + "/complete", "{\"workerId\":\"w\"}")
                         .statusCode())
                 .isEqualTo(204);
-        assertThat(node.cases()
-                        .view(CaseServicesFixture.FOUNDER, number)
-                        .summary()
-                        .status())
+        assertThat(node.cases().view(TestActors.FOUNDER, number).summary().status())
                 .isEqualTo(Status.COMPLETED);
     }
 
@@ -132,8 +129,7 @@ class WorkerTopicsTest {
             assertRejected(call("admin", "POST", path(number) + "/" + action, body), "rest.role");
         }
         assertThat(externalTask(number).getWorkerId()).isNull();
-        assertThat(node.cases().view(CaseServicesFixture.FOUNDER, number).tokens())
-                .containsExactly("pay");
+        assertThat(node.cases().view(TestActors.FOUNDER, number).tokens()).containsExactly("pay");
     }
 
     @Test
@@ -206,11 +202,7 @@ class WorkerTopicsTest {
     /** Starts a case and advances it to the external task. */
     private static String startCaseAwaitingWorker() {
         String number = ErrandServiceFixture.submit(node, "P30D");
-        node.tasks()
-                .complete(
-                        CaseServicesFixture.AMR_LI,
-                        ErrandServiceFixture.task(node, number),
-                        Map.of("verdict", "grant"));
+        node.tasks().complete(TestActors.AMR_LI, ErrandServiceFixture.task(node, number), Map.of("verdict", "grant"));
         return number;
     }
 

@@ -158,7 +158,8 @@ public final class SandboxEngine implements SandboxPool.PooledEngine {
     }
 
     private void restore(SandboxSnapshot snapshot) {
-        snapshot.restore(database, ledger);
+        ledger.truncate(snapshot.leaves());
+        snapshot.restore(database);
         keys.clear();
         gate.projection().clear();
         gate.appliedLeaves().replaceWith(AppliedLeafSet.allBelow(snapshot.leaves()));

@@ -14,20 +14,21 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.chancery.engine.api.EngineException;
+import org.chancery.ledger.Ledger;
 
 /**
- * The complete state of a sandbox engine. Restoring it takes milliseconds, whereas a new engine takes seconds.
+ * The rows of an in-memory H2 database, and the ledger size that they belong to. Restoring them takes milliseconds.
  *
  * @param rows the rows by table
  * @param leaves the ledger size
  */
-record SandboxSnapshot(Map<String, List<Object[]>> rows, int leaves) {
+public record SandboxSnapshot(Map<String, List<Object[]>> rows, int leaves) {
 
     private static final String TABLES = "select table_name from information_schema.tables"
             + " where table_schema = current_schema and table_type = 'BASE TABLE'";
 
     /** @param database the ungated database */
-    static SandboxSnapshot capture(DataSource database, SandboxLedger ledger) {
+    public static SandboxSnapshot capture(DataSource database, Ledger ledger) {
         try (Connection connection = database.getConnection()) {
             Map<String, List<Object[]>> rows = new HashMap<>();
             for (Object[] table : read(connection, TABLES)) {
@@ -39,8 +40,8 @@ record SandboxSnapshot(Map<String, List<Object[]>> rows, int leaves) {
         }
     }
 
-    void restore(DataSource database, SandboxLedger ledger) {
-        ledger.truncate(leaves);
+    /** Replaces all rows. The caller must cut the ledger back to {@link #leaves} and clear its caches. */
+    public void restore(DataSource database) {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.execute("set referential_integrity false");

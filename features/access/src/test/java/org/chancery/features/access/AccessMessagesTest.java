@@ -29,7 +29,7 @@ class AccessMessagesTest {
         Stream.of(TrackerEntry.Kind.values())
                 .filter(kind -> kind != TrackerEntry.Kind.READ)
                 .forEach(kind -> keys.add("tracker.kind." + kind));
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> sources = Files.walk(Path.of("../access/src/main/java"))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
                 KEY.matcher(Files.readString(source)).results().forEach(match -> keys.add(match.group(1)));
             }

@@ -17,12 +17,12 @@ import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.CompactBpmn;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.spi.scenario.ScenarioActors;
@@ -75,7 +75,7 @@ class ShardedTrackerTest {
                 .withDataDirectory(directory)
                 .withTimers(TestTimers.FAST);
         try (ShardedEngine engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore())) {
-            engine.shards().add(CaseServicesFixture.ADMIN, "east", Set.of("31"));
+            engine.shards().add(TestActors.ADMIN, "east", Set.of("31"));
             Actor landlord = AllowancePack.createCitizen(engine, AllowancePack.identityNumber(1));
             Actor tenant = AllowancePack.createCitizen(engine, AllowancePack.identityNumber(2));
             Actor resident = AllowancePack.createCitizen(engine, AllowancePack.identityNumber(3));

@@ -60,7 +60,7 @@ class AccountMessagesTest {
                                         "REFUND.PAID")
                                 .map(state -> "payments." + state))
                 .forEach(key -> keys.addAll(List.of(key, key + ".text")));
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> sources = Files.walk(Path.of("../accounts/src/main/java"))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
                 keys.addAll(find(KEY, Files.readString(source)));
             }

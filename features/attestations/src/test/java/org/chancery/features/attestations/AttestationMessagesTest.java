@@ -29,8 +29,9 @@ class AttestationMessagesTest {
         Stream.of(Refusal.values())
                 .forEach(refusal -> keys.add(refusal.exception().code()));
         Stream.of(DossierVerifier.Problem.values()).forEach(problem -> keys.add("dossier.problem." + problem));
-        try (Stream<Path> sources =
-                Stream.concat(Files.walk(Path.of("src/main/java")), Files.list(Path.of("src/main/page")))) {
+        try (Stream<Path> sources = Stream.concat(
+                Files.walk(Path.of("../attestations/src/main/java")),
+                Files.list(Path.of("../attestations/src/main/page")))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
                 KEY.matcher(Files.readString(source)).results().forEach(match -> keys.add(match.group(1)));
             }

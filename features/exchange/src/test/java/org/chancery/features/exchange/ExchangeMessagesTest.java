@@ -28,7 +28,7 @@ class ExchangeMessagesTest {
         Stream.of(ExchangeAuditService.Problem.values()).forEach(problem -> keys.add("peers.problem." + problem));
         EnumSet.range(Exchange.State.ABSENT, Exchange.State.DENIED)
                 .forEach(error -> keys.add("connector." + error.code()));
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> sources = Files.walk(Path.of("../exchange/src/main/java"))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
                 KEY.matcher(Files.readString(source)).results().forEach(match -> keys.add(match.group(1)));
             }

@@ -16,7 +16,7 @@ import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.workbench.ModelCheckService;
 import org.chancery.engine.api.workbench.ScenarioService;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
@@ -32,7 +32,7 @@ import org.operaton.bpm.engine.repository.DeploymentBuilder;
 /** Tests the shipped follow-up service and the model checks that depend on it. */
 class FollowUpServiceTest {
 
-    private static final Actor ANALYST = CaseServicesFixture.ANALYST;
+    private static final Actor ANALYST = TestActors.ANALYST;
     private static final LegalClock LEGAL = TestCalendar.legalClock();
     private static final ServiceBundle REGISTRATION =
             ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, LEGAL);

@@ -38,7 +38,7 @@ class RatingMessagesTest {
         Set<String> keys = new TreeSet<>();
         Stream.of(RatingService.Grade.values()).forEach(grade -> keys.add("grade." + grade));
         Stream.of(RatingService.Exclusion.values()).forEach(reason -> keys.add("exclusion." + reason));
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+        try (Stream<Path> sources = Files.walk(Path.of("../ratings/src/main/java"))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
                 keys.addAll(find(KEY, 1, Files.readString(source)));
             }

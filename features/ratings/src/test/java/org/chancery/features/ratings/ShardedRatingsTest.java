@@ -11,10 +11,10 @@ import org.chancery.engine.RelocationServiceFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.ShardedEngine;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class ShardedRatingsTest {
         EngineConfig config = RelocationServiceFixture.config("engine-1", directory, context -> {})
                 .withTimers(TestTimers.FAST);
         try (ShardedEngine engine = ShardedEngine.start(config, main, new InMemorySubjectKeyStore())) {
-            engine.shards().add(CaseServicesFixture.ADMIN, "east", Set.of("31"));
+            engine.shards().add(TestActors.ADMIN, "east", Set.of("31"));
             Engine east =
                     RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east"));
             RatingService ratings = engine.service(RatingService.class);

@@ -34,11 +34,11 @@ import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.features.registers.RegisterLoadService.Report;
@@ -461,7 +461,7 @@ class PersonalRegisterTest {
         ledger.sides(new InMemorySideLedgers());
         EngineConfig config = RegisterFixture.config("engine-1", directory, pack.with(Map.of("parcels.bpmn", bpmn)));
         try (ShardedEngine engine = ShardedEngine.start(config, ledger, new InMemorySubjectKeyStore())) {
-            engine.shards().add(CaseServicesFixture.ADMIN, "east", Set.of("31"));
+            engine.shards().add(TestActors.ADMIN, "east", Set.of("31"));
             Engine east =
                     RelocationServiceFixture.RETRY.call(() -> engine.shards().engine("east"));
             RegisterLoadService loads = engine.service(RegisterLoadService.class);

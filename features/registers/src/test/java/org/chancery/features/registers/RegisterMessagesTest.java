@@ -46,7 +46,7 @@ class RegisterMessagesTest {
         Set<String> keys = new TreeSet<>();
         Stream.of(RegisterService.Change.values()).forEach(change -> keys.add("registers.change." + change));
         Stream.of(RegisterLoadService.State.values()).forEach(state -> keys.add("registers.state." + state));
-        try (Stream<Path> sources = Files.walk(Path.of("."))) {
+        try (Stream<Path> sources = Files.walk(Path.of("../registers"))) {
             for (Path source : sources.filter(file -> file.toString().matches(".*src.main.java.*\\.java"))
                     .toList()) {
                 keys.addAll(find(KEY, 1, Files.readString(source)));

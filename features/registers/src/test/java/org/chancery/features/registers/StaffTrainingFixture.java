@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
@@ -31,6 +33,7 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StarterServiceTemplate;
+import org.chancery.processes.scenario.PackScenarioRunner;
 import org.chancery.rules.TestCalendar;
 
 /** Takes people through the shipped course, and proposes releases for them to approve. */
@@ -67,8 +70,12 @@ record StaffTrainingFixture(Engine engine) {
 
     /** Leaves direct deployment on, which the certificate must override. */
     static EngineConfig config(String node, Path directory, Clock clock) {
-        var course = ShippedPacks.bundle(ShippedPacks.files("staff-training"), TestCalendar.legalClock());
-        return new EngineConfig(node, DatabaseFixture.in(directory), clock, List.of(course), Map.of(), false)
+        List<ServiceBundle> services = Stream.concat(
+                        Stream.of(ShippedPacks.files("staff-training")),
+                        PackScenarioRunner.requiredByFeatures().stream())
+                .map(pack -> ShippedPacks.bundle(pack, TestCalendar.legalClock()))
+                .toList();
+        return new EngineConfig(node, DatabaseFixture.in(directory), clock, services, Map.of(), false)
                 .withApproverCertificate(CERTIFICATES)
                 .withDirectDeployment(true);
     }

@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.workbench.ScenarioService;
@@ -28,11 +29,15 @@ public final class PackScenarioRunner {
     public static OfflineWorkbench newWorkbench(ModelFiles pack) {
         List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
         List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
-        ModelFiles followUp = ShippedPacks.files("service-rating");
-        if (ShippedPacks.available().contains(followUp)) {
-            others.add(followUp); // the feature ratings requires it for every service
-        }
+        others.addAll(requiredByFeatures());
         return new OfflineWorkbench(CLOCK, bundle, StandardFieldChecks.all(CLOCK, LEGAL), others);
+    }
+
+    /** Returns the packs that every service needs because of a feature on the class path: the follow-up of ratings. */
+    public static List<ModelFiles> requiredByFeatures() {
+        return Stream.of(ShippedPacks.files("service-rating"))
+                .filter(ShippedPacks.available()::contains)
+                .toList();
     }
 
     /** Asserts that the pack has no errors, that it has scenarios, and that all of them pass. */

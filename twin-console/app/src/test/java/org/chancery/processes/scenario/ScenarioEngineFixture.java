@@ -30,10 +30,10 @@ import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.api.workbench.ScenarioService;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceProxies;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.scenario.ScenarioCase;
 import org.chancery.engine.scenario.ScenarioDriver;
@@ -184,7 +184,7 @@ public final class ScenarioEngineFixture implements AutoCloseable {
     public static ScenarioService.Report runShipped(Engine engine, ServiceBundle service) {
 
         ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
-        ScenarioService.Report report = engine.service(ScenarioService.class).run(CaseServicesFixture.ANALYST, files);
+        ScenarioService.Report report = engine.service(ScenarioService.class).run(TestActors.ANALYST, files);
         assertThat(report.results())
                 .isNotEmpty()
                 .hasSameSizeAs(scenarios(service))

@@ -3,7 +3,7 @@ package org.chancery.engine.model.lint;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,9 +19,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException.ModelRefused;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.workbench.ModelCheckService;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.SharedEngine;
+import org.chancery.engine.fixtures.TestFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,13 +43,14 @@ class BpmnLinterTest {
         }
     }
 
-    private static CaseServicesFixture fixture;
+    private static SharedEngine fixture;
 
     @BeforeAll
     static void open() {
         String called = BpmnShorthandParser.bpmn("start > end").replace("id='p'", "id='licence'");
-        fixture = new CaseServicesFixture(
-                CaseServicesFixture.files("licence.bpmn", called), Map.of("work", context -> {}), Map.of());
+        fixture = SharedEngine.borrow(
+                new ServiceBundle("demo", TestFiles.files("licence.bpmn", called), Map.of("work", context -> {})),
+                Map.of());
     }
 
     @AfterAll
@@ -130,7 +133,7 @@ class BpmnLinterTest {
     }
 
     private static ModelCheckService.Result check(ModelFiles files) {
-        return fixture.services.services().service(ModelCheckService.class).check(ANALYST, files);
+        return fixture.service(ModelCheckService.class).check(ANALYST, files);
     }
 
     private static ModelFiles files(String model) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.RelocationServiceFixture.RETRY;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,11 +29,11 @@ import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.bundle.ServiceTaskHandler;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.features.reports.api.CaseHistory.EventType;
 import org.chancery.features.reports.api.ProcessMiningService.Analysis;
@@ -211,13 +211,13 @@ class ProcessMiningServiceTest {
         complete(1, AMR_LI, number, "fine");
         complete(1, TAX_ZHAO, number, "fine");
 
-        CaseHistory seen = histories(CaseServicesFixture.person("p-head", "tax", Role.SUPERVISOR, "tax"))
+        CaseHistory seen = histories(TestActors.person("p-head", "tax", Role.SUPERVISOR, "tax"))
                 .getFirst();
         assertThat(seen.activityRuns())
                 .extracting(activity -> activity.step().element())
                 .containsExactly("tax");
         assertThat(seen.flows()).isEmpty();
-        assertThat(histories(CaseServicesFixture.person("p-other", "bank", Role.SUPERVISOR, "bank")))
+        assertThat(histories(TestActors.person("p-other", "bank", Role.SUPERVISOR, "bank")))
                 .isEmpty();
         assertThatThrownBy(() -> analysis(TAX_ZHAO)).isInstanceOf(EngineException.NotPermitted.class);
         assertThatThrownBy(() -> mining.count(

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.RelocationServiceFixture.RETRY;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.TAX_ZHAO;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.OFFICER;
+import static org.chancery.engine.fixtures.TestActors.TAX_ZHAO;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,11 +31,11 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.OrganisationService;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.node.ShardRegistry;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
 import org.chancery.engine.operaton.CommandTransactionRunner;
@@ -62,8 +62,8 @@ class StatisticsServiceTest {
 
     private static final String WEST = "6501";
     private static final String EAST = "3101";
-    private static final Actor OPERATOR = CaseServicesFixture.person("p-operator", "it", Role.PROCESS_OPERATOR);
-    private static final Actor TAX_HEAD = CaseServicesFixture.person("p-head", "tax", Role.SUPERVISOR, "tax");
+    private static final Actor OPERATOR = TestActors.person("p-operator", "it", Role.PROCESS_OPERATOR);
+    private static final Actor TAX_HEAD = TestActors.person("p-head", "tax", Role.SUPERVISOR, "tax");
 
     private static final StatisticsModels.ManualClock TIME = new StatisticsModels.ManualClock();
     private static ShardedEngine engine;
@@ -206,8 +206,8 @@ class StatisticsServiceTest {
                         .durations()
                         .count())
                 .isEqualTo(4);
-        Actor lent = CaseServicesFixture.person("p-lent", "amr", Role.SUPERVISOR, "tax");
-        Actor elsewhere = CaseServicesFixture.person("p-bank", "bank", Role.SUPERVISOR, "bank");
+        Actor lent = TestActors.person("p-lent", "amr", Role.SUPERVISOR, "tax");
+        Actor elsewhere = TestActors.person("p-bank", "bank", Role.SUPERVISOR, "bank");
         for (Actor other : List.of(lent, elsewhere)) {
             assertThat(statistics.closedCases(other, period())).isEmpty();
             assertThat(statistics.steps(other, "permit", model, period())).isEmpty();
@@ -216,12 +216,12 @@ class StatisticsServiceTest {
 
     @Test
     void supervisorSeesNoStatisticsOfAnotherDistrict() {
-        Actor head = CaseServicesFixture.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
+        Actor head = TestActors.person("p-district-head", "tax", Role.SUPERVISOR, "tax");
         OrganisationService organisation = engine.organisation();
         organisation.enrol(List.of(
                 head,
-                CaseServicesFixture.person("p-registrar", "amr", Role.CLERK, "amr"),
-                CaseServicesFixture.person("p-inspector", "fire", Role.CLERK, "fire")));
+                TestActors.person("p-registrar", "amr", Role.CLERK, "amr"),
+                TestActors.person("p-inspector", "fire", Role.CLERK, "fire")));
         organisation.saveDepartment(ADMIN, new OrganisationService.Department("tax-east", "tax", "East", Set.of(EAST)));
         organisation.savePosition(
                 ADMIN, new OrganisationService.Position("head", "tax-east", "Head", Set.of("tax"), Set.of()));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.api.Actor.TWIN;
-import static org.chancery.engine.cases.CaseServicesFixture.AMR_LI;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.AMR_LI;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestFiles;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.features.alerts.AlertService;
@@ -77,7 +77,7 @@ class AlertServiceTest {
     @BeforeAll
     static void start(@TempDir Path directory) {
         LicenceNodeFixture node = new LicenceNodeFixture(directory);
-        ServiceBundle jam = new ServiceBundle("jam", CaseServicesFixture.files("jam.bpmn", PROCESS), Map.of());
+        ServiceBundle jam = new ServiceBundle("jam", TestFiles.files("jam.bpmn", PROCESS), Map.of());
         engine = EngineNode.start(
                 new EngineConfig("engine-1", node.databaseConfig(), TIME, List.of(jam), Map.of(), true)
                         .withTimers(TestTimers.FAST),

@@ -1,9 +1,9 @@
 package org.chancery.features.city.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.OFFICER;
+import static org.chancery.engine.fixtures.TestActors.SECOND_OFFICER;
 
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package org.chancery.features.city.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.cases.CaseServicesFixture;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.features.city.api.DeviceService.Credential;
 import org.chancery.features.city.api.DeviceService.Device;
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EachDatabase
 class DeviceServiceTest {
 
-    private static final Actor OPERATOR = CaseServicesFixture.person("p-city", "city", Role.CITY_OPERATOR, "city");
+    private static final Actor OPERATOR = TestActors.person("p-city", "city", Role.CITY_OPERATOR, "city");
 
     private static LicenceNodeFixture node;
     private static Engine engine;
@@ -98,7 +98,7 @@ class DeviceServiceTest {
     @Test
     void keyIsShownOnlyToItsIssuer() {
         devices().enrol(ADMIN, "own", List.of("sign"), "");
-        assertThat(devices().keys(CaseServicesFixture.person("p-other", "it", Role.ADMINISTRATOR), "own"))
+        assertThat(devices().keys(TestActors.person("p-other", "it", Role.ADMINISTRATOR), "own"))
                 .isEmpty();
         assertRejected("devices.keys-shown-once", () -> devices().credentials(ADMIN, 0));
         assertRejected("devices.keys-shown-once", () -> devices().credentials(OPERATOR, 0));

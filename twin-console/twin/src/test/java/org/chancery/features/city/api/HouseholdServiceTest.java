@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.chancery.engine.api.Actor.TWIN;
-import static org.chancery.engine.cases.CaseServicesFixture.ADMIN;
-import static org.chancery.engine.cases.CaseServicesFixture.ANALYST;
-import static org.chancery.engine.cases.CaseServicesFixture.AUDITOR;
-import static org.chancery.engine.cases.CaseServicesFixture.FOUNDER;
-import static org.chancery.engine.cases.CaseServicesFixture.OFFICER;
-import static org.chancery.engine.cases.CaseServicesFixture.SECOND_OFFICER;
+import static org.chancery.engine.fixtures.TestActors.ADMIN;
+import static org.chancery.engine.fixtures.TestActors.ANALYST;
+import static org.chancery.engine.fixtures.TestActors.AUDITOR;
+import static org.chancery.engine.fixtures.TestActors.FOUNDER;
+import static org.chancery.engine.fixtures.TestActors.OFFICER;
+import static org.chancery.engine.fixtures.TestActors.SECOND_OFFICER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,10 +31,10 @@ import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 import org.chancery.engine.api.erasure.ErasureService.State;
 import org.chancery.engine.api.erasure.SubjectErasure;
 import org.chancery.engine.api.node.Engine;
-import org.chancery.engine.cases.CaseServicesFixture;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.features.city.api.HouseholdKeyProvider.Key;
 import org.chancery.features.city.api.HouseholdService.Tenancy;
 import org.chancery.ledger.Leaf;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EachDatabase
 class HouseholdServiceTest {
 
-    private static final Actor OPERATOR = CaseServicesFixture.person("p-city", "city", Role.CITY_OPERATOR, "city");
+    private static final Actor OPERATOR = TestActors.person("p-city", "city", Role.CITY_OPERATOR, "city");
 
     private static LicenceNodeFixture node;
     private static FaultyKeyStore store;
