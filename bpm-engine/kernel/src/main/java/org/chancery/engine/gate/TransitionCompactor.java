@@ -7,8 +7,8 @@ import org.chancery.engine.spi.record.BusinessTransition;
 
 /**
  * Merges consecutive transitions to make records smaller. An activity instance that starts and ends within one
- * transaction and one second becomes a single 'passed' transition. Flows taken within a second are attached to the end
- * of their source activity, with the facts that their conditions read.
+ * transaction and one second becomes a single 'passed' transition. Flows are attached to the end of their source
+ * activity, with the facts that their conditions read.
  *
  * <p>No information is lost, because the model defines each flow's source and target. Longer activities keep separate,
  * timestamped transitions for their start, their end and events in between.
@@ -54,7 +54,10 @@ final class TransitionCompactor {
         return Optional.empty();
     }
 
-    /** Merges a taken flow into the end transition of its source activity. */
+    /**
+     * Merges a taken flow into the end transition of its source activity, however much later it is taken. Operaton
+     * takes a fork's next flow only once the previous branch waits, and a witness needs all of them together.
+     */
     private Optional<BusinessTransition> mergeIntoSource(BusinessTransition flow) {
         if (flow.element().isEmpty()) {
             return Optional.empty(); // deployed before flow ids became mandatory
@@ -63,7 +66,6 @@ final class TransitionCompactor {
             BusinessTransition source = compacted.get(i);
             boolean ended = source.type().equals("completed") || source.type().equals("passed");
             if (ended
-                    && source.isSimultaneousWith(flow)
                     && source.root().equals(flow.root())
                     && source.scope().equals(flow.scope())
                     && !(source.members().get("flows") instanceof List<?> flows

@@ -134,4 +134,30 @@ class TransitionOrderTest {
                         "completed p" + later);
         assertThat(transitions.get(6).get("flows").toString()).isEqualTo("[\"f2\"]");
     }
+
+    /** Operaton takes a fork's second flow only once the first branch waits, however long that takes. */
+    @Test
+    void slowBranchDoesNotSeparateTheFlowsOfAFork() throws Exception {
+        String forked = PROCESS.replace("<sequenceFlow id='f1' sourceRef='s' targetRef='w1'/>", """
+                <sequenceFlow id='f0' sourceRef='s' targetRef='fork'/><parallelGateway id='fork'/>
+                <sequenceFlow id='f1' sourceRef='fork' targetRef='w1'/>
+                <sequenceFlow id='f4' sourceRef='fork' targetRef='w2'/>""");
+        node.engine
+                .getRepositoryService()
+                .createDeployment()
+                .addString("p.bpmn", forked)
+                .deploy();
+        JavaDelegate slow = execution -> ClockUtil.setCurrentTime(
+                Date.from(ClockUtil.getCurrentTime().toInstant().plusSeconds(5)));
+
+        JsonNode transitions = run(slow, slow);
+
+        assertThat(transitions
+                        .valueStream()
+                        .filter(step -> step.path("element").asString().equals("fork")))
+                .singleElement()
+                .satisfies(fork -> assertThat(fork.get("flows").valueStream().map(JsonNode::asString))
+                        .containsExactlyInAnyOrder("f1", "f4"));
+        assertThat(describe(transitions)).noneMatch(step -> step.startsWith("taken"));
+    }
 }
