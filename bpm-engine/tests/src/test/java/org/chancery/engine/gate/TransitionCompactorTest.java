@@ -83,7 +83,7 @@ class TransitionCompactorTest {
     }
 
     @Test
-    void laterFlowIsASeparateTransition() {
+    void laterFlowStaysWithTheOtherFlowsOfItsFork() {
         assertThat(compact(
                         activity("completed", "fork", "1"),
                         flow("f1", "fork"),
@@ -93,7 +93,7 @@ class TransitionCompactorTest {
                                 .forCase("root")
                                 .atElement("f2")
                                 .with("from", "fork")))
-                .containsExactly("completed fork [f1]", "started left []", "completed left []", "taken f2 []");
+                .containsExactly("completed fork [f1, f2]", "started left []", "completed left []");
     }
 
     @Test
