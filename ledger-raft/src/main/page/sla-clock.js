@@ -57,9 +57,11 @@ export class SlaClockVerifier {
       'clock-lapsed': this.resume,
       'clock-extended': this.extend,
       'clock-escalated': this.escalate,
+      'clock-stopped': this.stop,
       deadlines: this.terms && this.count, // the deadlines of a case without a clock cannot be recomputed
       __proto__: null,
     }[text(transition.type)];
+    need(!act || !this.stopped || act === this.start || !this.terms);
     act?.call(this, transition, instant(text(time)));
   }
 
@@ -81,14 +83,15 @@ export class SlaClockVerifier {
     };
     this.hold(this.terms.from <= recorded + LEEWAY);
     Object.assign(this, { dates: undefined, pauses: [], escalated: new Set(), datesOwed: true });
-    Object.assign(this, { paused: false, justPaused: false, extended: false });
+    Object.assign(this, { paused: false, justPaused: false, extended: false, stopped: false });
   }
 
   pause(transition, recorded) {
     need(this.dates && this.pauses.length < MAX_REASONS);
     const pause = { ground: text(transition.ground), from: instant(text(transition.from)), until: instant(text(transition.until)) };
     const listed = this.terms.grounds.has(pause.ground);
-    this.hold(listed && this.pauses.every(({ ground }) => ground !== pause.ground));
+    this.hold(listed);
+    this.hold(transition.automatic === true ? pause.ground === 'SUPPLEMENT' : this.pauses.every(({ ground }) => ground !== pause.ground));
     this.hold(!this.paused || pause.from > this.pauses.at(-1).until);
     this.hold(pause.from <= this.dates.statutory && Math.abs(pause.from - recorded) <= LEEWAY);
     this.pauses.push(pause);
@@ -103,6 +106,10 @@ export class SlaClockVerifier {
     this.datesOwed ||= until < last.until;
     last.until = Math.min(until, last.until);
     this.paused = false;
+  }
+
+  stop() {
+    this.stopped = true;
   }
 
   extend(transition, recorded) {

@@ -28,6 +28,9 @@ public final class SlaClockVerifier {
 
     private static final int MAX_PAUSE_REASONS = 32;
 
+    /** The only reason for which a case pauses its own clock. It may do so repeatedly. */
+    private static final String AWAITING_APPLICANT = "SUPPLEMENT";
+
     /** @param until the actual or latest permitted end */
     public record Pause(String reason, Instant from, Instant until) {}
 
@@ -78,6 +81,7 @@ public final class SlaClockVerifier {
     private boolean paused;
     private boolean justPaused;
     private boolean extended;
+    private boolean stopped;
     private boolean datesPending;
 
     /** Returns whether transitions of this type affect the clock. */
@@ -89,9 +93,15 @@ public final class SlaClockVerifier {
                     "clock-lapsed",
                     "clock-extended",
                     "clock-escalated",
+                    "clock-stopped",
                     "deadlines" -> true;
             default -> false;
         };
+    }
+
+    /** Returns whether the case itself has paused or resumed the clock, and not a member of staff. */
+    public static boolean isAutomatic(Map<String, Object> transition) {
+        return Boolean.TRUE.equals(transition.get("automatic"));
     }
 
     /**
@@ -104,7 +114,10 @@ public final class SlaClockVerifier {
     public List<Violation> apply(Map<String, Object> transition, Instant recordedAt) {
         violations.clear();
         try {
-            switch (text(transition, "type")) {
+            String type = text(transition, "type");
+            require(!stopped || type.equals("clock-started") || terms.isEmpty());
+            switch (type) {
+                case "clock-stopped" -> stopped = true;
                 case "clock-started" -> onStarted(transition, recordedAt);
                 case "clock-paused" -> onPaused(transition, recordedAt);
                 case "clock-resumed", "clock-lapsed" -> onResumed(transition, recordedAt);
@@ -165,6 +178,7 @@ public final class SlaClockVerifier {
         paused = false;
         justPaused = false;
         extended = false;
+        stopped = false;
         datesPending = true;
     }
 
@@ -174,7 +188,9 @@ public final class SlaClockVerifier {
                 text(claimed, "ground"), Instant.parse(text(claimed, "from")), Instant.parse(text(claimed, "until")));
         boolean listed = terms.orElseThrow().pauseReasons().containsKey(pause.reason());
         if (!listed
-                || pauses.stream().anyMatch(before -> before.reason().equals(pause.reason()))
+                || (isAutomatic(claimed)
+                        ? !pause.reason().equals(AWAITING_APPLICANT)
+                        : pauses.stream().anyMatch(before -> before.reason().equals(pause.reason())))
                 || paused && !pause.from().isAfter(pauses.getLast().until())
                 || pause.from().isAfter(dates.get().statutory())) {
             addViolation(ViolationType.PAUSE, Map.of("ground", pause.reason()));

@@ -56,6 +56,25 @@ class SlaClockVerifierTest {
     }
 
     @Test
+    void reportsAutomaticPauseForAnyReasonButAnAnswer() {
+        Map<String, Object> pause = Map.of(
+                "type", "clock-paused", "automatic", true, "ground", "HEARING", "from", at(3, 2).toString(),
+                "until", at(5, 10).toString());
+
+        assertThat(apply(at(3, 2), pause)).containsExactly(ViolationType.PAUSE);
+    }
+
+    @Test
+    void reportsAnyChangeToAStoppedClock() {
+        assertThat(apply(at(2, 5), Map.of("type", "clock-stopped"))).isEmpty();
+
+        assertThat(apply(at(3, 11), Map.of("type", "clock-escalated", "limit", "PROMISED")))
+                .containsExactly(ViolationType.INCOMPLETE);
+        assertThat(extend(at(3, 2))).containsExactly(ViolationType.INCOMPLETE);
+        assertThat(start(at(4, 1), at(4, 1))).isEmpty();
+    }
+
+    @Test
     void reportsLateOrBackdatedPause() {
         assertThat(pause("HEARING", at(6, 2), at(10, 10), at(6, 2))).containsExactly(ViolationType.PAUSE);
         startOnMonday();

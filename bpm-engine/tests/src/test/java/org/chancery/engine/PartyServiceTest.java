@@ -301,7 +301,7 @@ class PartyServiceTest {
         finish();
 
         assertThat(kinds(buyer)).containsExactly(Kind.CLOSED, Kind.TASK);
-        assertThat(kinds(seller)).containsExactly(Kind.CLOSED, Kind.RECEIVED);
+        assertThat(kinds(seller)).containsExactly(Kind.CLOSED, Kind.CONTINUED, Kind.TASK, Kind.RECEIVED);
         await().untilAsserted(() -> assertThat(channels.sentMessages(number))
                 .extracting(
                         mail -> mail.to().address() + " " + mail.notification().kind())
@@ -309,6 +309,8 @@ class PartyServiceTest {
                         "g@example.org TASK",
                         "g@example.org CLOSED",
                         "s@example.org RECEIVED",
+                        "s@example.org TASK",
+                        "s@example.org CONTINUED",
                         "s@example.org CLOSED"));
     }
 

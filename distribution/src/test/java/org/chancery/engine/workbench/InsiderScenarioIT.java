@@ -56,8 +56,6 @@ import org.junit.jupiter.api.TestFactory;
 @Tag(Suite.FAULTS)
 class InsiderScenarioIT {
 
-    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
-    private static final LegalClock LEGAL = LegalClock.china();
     private static final String INSIDER = "p-insider";
 
     /** Matches the lines that set the scene, for which honest colleagues act. */
@@ -98,33 +96,20 @@ class InsiderScenarioIT {
     }
 
     private static void attack(ModelFiles pack) {
-        List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
-        List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
-        others.addAll(PackScenarioRunner.requiredByFeatures());
-        EngineConfig config = new EngineConfig(
-                "check",
-                new EngineConfig.Database.Memory(),
-                CLOCK,
-                bundle,
-                StandardFieldChecks.all(CLOCK, LEGAL),
-                false);
         Set<Role> staffRoles = EnumSet.complementOf(EnumSet.of(Role.APPLICANT));
         List<Set<Role>> insiders = Stream.concat(
                         staffRoles.stream().map(Set::of), Stream.of(Set.<Role>of(), staffRoles))
                 .toList();
-        SandboxEngine engine = new SandboxEngine(config, SandboxEngineBootstrap::new, others);
-        try {
+        try (PackSandbox sandbox = new PackSandbox(pack)) {
             pack.filterBySuffix(ModelFiles.SCENARIO).forEach((file, text) -> {
-                if (ALL_HARMS.addAll(new Replay(engine, config, pack, Optional.empty()).play(text))) {
+                if (ALL_HARMS.addAll(new Replay(sandbox, pack, Optional.empty()).play(text))) {
                     for (Set<Role> roles : insiders) {
-                        assertThat(new Replay(engine, config, pack, Optional.of(roles)).play(text))
+                        assertThat(new Replay(sandbox, pack, Optional.of(roles)).play(text))
                                 .as("%s, played by one %s", file, roles)
                                 .isEmpty();
                     }
                 }
             });
-        } finally {
-            engine.close();
         }
     }
 
@@ -140,24 +125,11 @@ class InsiderScenarioIT {
         private String lastGroups = "";
         private long nextLeaf;
 
-        Replay(SandboxEngine engine, EngineConfig config, ModelFiles pack, Optional<Set<Role>> roles) {
-            engine.reset(pack);
-            this.engine = engine;
+        Replay(PackSandbox sandbox, ModelFiles pack, Optional<Set<Role>> roles) {
+            this.engine = sandbox.engine;
             this.roles = roles;
-            environment = new ScenarioEnvironment(
-                    engine.services().services(),
-                    engine.processEngine(),
-                    engine.ledger(),
-                    config.businessCalendar(),
-                    engine.clock(),
-                    engine.clock()::set,
-                    engine.services().backgroundTasks(),
-                    Runnable::run,
-                    this::actor);
-            interpreter = new ScenarioInterpreter(
-                    new ScenarioDriver(environment),
-                    pack.manifest().orElseThrow().process(),
-                    ScenarioScript.findSharedDefaults(pack.filterBySuffix(ModelFiles.SCENARIO)));
+            interpreter = sandbox.reset(pack, this::actor);
+            environment = interpreter.driver().environment();
         }
 
         private Actor actor(String name) {

@@ -161,7 +161,7 @@ final class CaseReplayer {
     private void check(RecordStep step) {
         timers.observeTime(step);
         if (SlaConformanceChecker.accepts(step)) {
-            slaClock.check(step);
+            slaClock.check(step, withdrawals.isDecided());
             return;
         }
         switch (step.type()) {

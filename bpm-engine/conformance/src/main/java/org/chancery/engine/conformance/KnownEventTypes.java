@@ -12,6 +12,7 @@ public final class KnownEventTypes {
             incident-resolved claimed assigned released delegated stood-in defects-notice attached
             attachment-withdrawn content-kept draft-saved commented comment-withdrawn mentions-read internal-status
             filter-saved filter-removed inbox-option-set clock-started clock-paused clock-resumed clock-lapsed
+            clock-stopped
             clock-extended clock-escalated deadlines calendar-set retried edited course-changed restarted
             version-changed case-suspended case-resumed batch-item-failed incident-noted service-suspended
             service-resumed batch-requested batch-paused batch-resumed batch-cancelled batch-repeated modified
@@ -21,7 +22,7 @@ public final class KnownEventTypes {
             release-approved release-in-force release-returned release-revoked release-failed release-withdrawn
             release-rule-applied enrolled placed department-saved department-removed position-saved position-removed
             substitution-set substitution-ended logins account-changed passkey-added passkey-removed delays-notified
-            access-logs-expired
+            access-logs-expired reminders-due
             cases-archived notifications-read notifications-taken notifications-settled contact-offered contact-code-missed
             contact-set contact-removed ledger-added anchored adopted reserved message-sent message-received
             message-refused message-delivered message-returned nodes-proposed nodes-declined nodes-confirmed key-added

@@ -241,12 +241,24 @@ public final class ProcessModelParser {
                 .flatMap(property -> Stream.of(attribute(property, "value").split("[,\\s]+")))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
-        String party = ModelDom.extensions(element, "property")
-                .filter(property -> attribute(property, "name").equals("party"))
+        boolean requiredOfParticipant = element.getLocalName().equals("userTask")
+                && groups.isEmpty()
+                && !findProperty(element, "optionalTask").equals("true");
+        return new ProcessNode.Assignment(
+                groups,
+                extension(element, "assignee"),
+                persons,
+                separate,
+                findProperty(element, "party"),
+                requiredOfParticipant || !findProperty(element, "waitsFor").isEmpty());
+    }
+
+    private static String findProperty(DomElement element, String name) {
+        return ModelDom.extensions(element, "property")
+                .filter(property -> attribute(property, "name").equals(name))
                 .map(property -> attribute(property, "value"))
                 .findFirst()
                 .orElse("");
-        return new ProcessNode.Assignment(groups, extension(element, "assignee"), persons, separate, party);
     }
 
     private static ProcessNode.DecisionCall parseDecisionCall(DomElement element) {

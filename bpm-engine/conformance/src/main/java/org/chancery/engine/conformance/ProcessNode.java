@@ -119,10 +119,11 @@ public record ProcessNode(
      * @param separateFrom the steps that a different person must perform, as {@code ID} or {@code PROCESS/ID}; also
      *     applies to external tasks
      * @param party the name of the party that performs it; empty if none
+     * @param awaitsParticipant whether the step cannot end until the applicant or a party acts
      */
     record Assignment(
-            Set<String> groups, String assignee, boolean hasCandidateUsers, Set<String> separateFrom, String party) {
-        static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "");
+            Set<String> groups, String assignee, boolean hasCandidateUsers, Set<String> separateFrom, String party, boolean awaitsParticipant) {
+        static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "", false);
     }
 
     /** The decision that a business rule task calls, its result variable and its {@code mapDecisionResult}. */

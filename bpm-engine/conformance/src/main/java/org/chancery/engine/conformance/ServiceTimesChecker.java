@@ -64,7 +64,7 @@ record ServiceTimesChecker(ModuleChecker.Store store) implements ModuleChecker {
         boolean starts = (event.type().equals("started") || event.type().equals("passed"))
                 && event.text("instance").isEmpty()
                 && event.text("scope").isEmpty();
-        if (!starts && !Set.of("deadlines", "clock-started", "status").contains(event.type())) {
+        if (!starts && !Set.of("deadlines", "clock-started", "clock-stopped", "status").contains(event.type())) {
             return;
         }
         String key = "case " + event.caseName();
@@ -80,6 +80,10 @@ record ServiceTimesChecker(ModuleChecker.Store store) implements ModuleChecker {
             switch (event.type()) {
                 case "deadlines" -> open[DUE] = Math.min(millis(facts.get("promised")), millis(facts.get("statutory")));
                 case "status" -> open[COUNTS] = UNCOUNTED.contains(String.valueOf(facts.get("status"))) ? 0 : 1;
+                case "clock-stopped" -> {
+                    open[OVERDUE] = overdue(open, now);
+                    open[DUE] = NONE;
+                }
                 default -> open[OVERDUE] = overdue(open, now); // a new clock does not undo a missed deadline
             }
             write(key, open);

@@ -32,6 +32,10 @@ final class WithdrawalChecker {
         decided = !UNDECIDED.contains(String.valueOf(step.facts().get("status")));
     }
 
+    boolean isDecided() {
+        return decided;
+    }
+
     void onCompleted(ReplayedActivity activity) {
         lastingEffect |= !activity.multiInstanceBody
                 && activity.node

@@ -13,11 +13,14 @@ import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.DecisionReevaluation;
+import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
 import org.chancery.engine.deployment.DefaultModelService;
+import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.disclosure.FieldFilter;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.nextaction.NextActionReader;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
@@ -39,6 +42,7 @@ public final class DefaultCaseService implements CaseService {
 
     private final TransactionRunner transactions;
     private final CaseStarter starter;
+    private final DeploymentResourceCache files;
     private final CaseWithdrawer withdrawer;
     private final CaseAccessPolicy rights;
     private final CaseFieldReader fields;
@@ -63,6 +67,7 @@ public final class DefaultCaseService implements CaseService {
         this.disclosures = disclosures;
         this.transactions = transactions;
         this.starter = starter;
+        this.files = models.files();
         this.withdrawer = new CaseWithdrawer(engine.getRuntimeService(), models.files());
         this.rights = rights;
         this.fields = new CaseFieldReader(new CaseHistoryService(engine), models, keys, assurance);
@@ -119,6 +124,15 @@ public final class DefaultCaseService implements CaseService {
             CaseEntity visible = withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> caseEntity);
             withdrawer.withdraw(connection, actor, visible.number());
         });
+    }
+
+    @Override
+    public List<NextAction> nextActions(Actor actor, String caseNumber) {
+        return transactions.run(connection -> withVisibleCase(
+                connection,
+                actor,
+                caseNumber,
+                (caseEntity, visibility) -> new NextActionReader(connection, files).find(caseEntity, actor.personId())));
     }
 
     @Override

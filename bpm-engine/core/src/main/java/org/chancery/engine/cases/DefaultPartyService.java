@@ -25,7 +25,9 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.CaseSubjectIds;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.engine.task.PartyTaskListener;
@@ -122,6 +124,7 @@ public record DefaultPartyService(
                     .processInstanceBusinessKey(caseNumber)
                     .list()
                     .forEach(task -> PartyTaskListener.assign(task.getId(), party));
+            CaseExtension.installed().forEach(module -> module.onCaseChanged(caseNumber, EngineTransaction::now));
         });
     }
 

@@ -18,6 +18,7 @@ import org.chancery.engine.api.transparency.PublicCaseService;
 import org.chancery.engine.api.transparency.PublicCaseService.Field;
 import org.chancery.engine.api.transparency.PublishedTotals;
 import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.nextaction.NextActionReader;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
@@ -69,20 +70,31 @@ public record DefaultPublicCaseService(
                 .map(code -> code.replaceAll("(.{4})(?=.)", "$1-")));
     }
 
-    @Override
-    public CaseService.Summary track(String caseNumber, String code) {
+    private CaseEntity requireTracked(String caseNumber, String code) {
         byte[] given = code.toUpperCase(Locale.ROOT)
                 .replaceAll("[\\s-]", "")
                 .replace('O', '0')
                 .replaceAll("[IL]", "1")
                 .getBytes(StandardCharsets.UTF_8);
-        CaseEntity found = transactions
+        return transactions
                 .run(connection -> new CaseRepository(connection)
                         .findSummary(caseNumber)
                         .filter(candidate -> code(connection, candidate)
                                 .filter(right -> MessageDigest.isEqual(right.getBytes(StandardCharsets.UTF_8), given))
                                 .isPresent()))
                 .orElseThrow(() -> new EngineException.NotFound("case", caseNumber));
+    }
+
+    @Override
+    public boolean waitsForApplicant(String caseNumber, String code) {
+        CaseEntity found = requireTracked(caseNumber, code);
+        return transactions.run(connection ->
+                !new NextActionReader(connection, files).find(found, found.applicant()).isEmpty());
+    }
+
+    @Override
+    public CaseService.Summary track(String caseNumber, String code) {
+        CaseEntity found = requireTracked(caseNumber, code);
         return new CaseService.Summary(
                 found.number(),
                 found.service(),

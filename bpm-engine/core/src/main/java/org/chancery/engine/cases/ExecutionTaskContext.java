@@ -193,6 +193,9 @@ public final class ExecutionTaskContext implements ServiceTaskContext {
     public void setStatus(CaseService.Status status) {
         new CaseRepository(connection).updateStatus(caseNumber(), status);
         transitions().recordStatus(status);
+        if (status != CaseService.Status.OPEN && status != CaseService.Status.SUPPLEMENT_ASKED) {
+            caseClock().stop(config.businessCalendar());
+        }
         CaseExtension.installed().forEach(module -> module.onCaseChanged(caseNumber(), clock));
     }
 

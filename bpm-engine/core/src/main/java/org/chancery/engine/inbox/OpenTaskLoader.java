@@ -38,7 +38,8 @@ final class OpenTaskLoader {
     private static final String TASKS = """
             select t.ID_, t.NAME_, t.PROC_DEF_ID_, t.TASK_DEF_KEY_, t.ASSIGNEE_, t.CREATE_TIME_, t.DUE_DATE_,
               t.SUSPENSION_STATE_, t.PROC_INST_ID_, c.ROOT_ID_, c.NUMBER_, c.SERVICE_, c.DEFINITION_ID_, c.TITLE_,
-              c.APPLICANT_, c.FILED_BY_, c.JURISDICTION_, c.PROMISED_AT_, c.AT_RISK_AT_, c.PAUSED_AT_
+              c.APPLICANT_, c.FILED_BY_, c.JURISDICTION_, c.PROMISED_AT_, c.AT_RISK_AT_, c.PAUSED_AT_,
+              c.CLOCK_STOPPED_AT_
             from ACT_RU_TASK t left join ACT_RU_EXECUTION e on e.ID_ = t.PROC_INST_ID_
               left join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_
             where t.PROC_DEF_ID_ is not null and t.ID_ in\s""";
@@ -91,7 +92,8 @@ final class OpenTaskLoader {
     private static TaskRow mapRow(ResultSet row) throws SQLException {
         Optional<Instant> taskDue =
                 Optional.ofNullable(row.getTimestamp("DUE_DATE_")).map(Timestamp::toInstant);
-        Optional<Instant> promised = Jdbc.instant(row, "PROMISED_AT_");
+        boolean stopped = Jdbc.instant(row, "CLOCK_STOPPED_AT_").isPresent();
+        Optional<Instant> promised = Jdbc.instant(row, "PROMISED_AT_").filter(any -> !stopped);
         Optional<Instant> due = taskDue.or(() -> promised);
         // A task that was overdue before the clock was paused stays overdue.
         boolean paused = Jdbc.instant(row, "PAUSED_AT_")
@@ -118,7 +120,7 @@ final class OpenTaskLoader {
                 Optional.ofNullable(row.getString("FILED_BY_")),
                 Optional.ofNullable(row.getString("JURISDICTION_")),
                 new Timing(
-                        due, Jdbc.instant(row, "AT_RISK_AT_"), paused, row.getInt("SUSPENSION_STATE_") == SUSPENDED));
+                        due, Jdbc.instant(row, "AT_RISK_AT_").filter(any -> !stopped), paused, row.getInt("SUSPENSION_STATE_") == SUSPENDED));
     }
 
     private static String text(ResultSet row, String column) throws SQLException {

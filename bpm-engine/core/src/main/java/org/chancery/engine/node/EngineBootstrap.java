@@ -108,6 +108,7 @@ import org.chancery.engine.scripting.RestrictedVariableSerializer;
 import org.chancery.engine.shard.DefaultShardCoordinator;
 import org.chancery.engine.shard.ShardContext;
 import org.chancery.engine.shard.ShardCoordinator;
+import org.chancery.engine.sla.AwaitedStepListener;
 import org.chancery.engine.sla.CalendarRecorder;
 import org.chancery.engine.sla.DefaultSlaService;
 import org.chancery.engine.sla.SlaEscalationTask;
@@ -253,6 +254,7 @@ public final class EngineBootstrap {
                 Optional.ofNullable(engine.getCustomPreBPMNParseListeners()).orElse(List.of()));
         listeners.add(new CaseParseListener(new CaseLifecycleListener(config.clock())));
         listeners.add(new WaitingStepBehavior.ParseListener());
+        listeners.add(new AwaitedStepListener(config, () -> shard.replica().models().files()));
         listeners.add(new TaskGuardParseListener());
         listeners.add(new TaskDraftCleanupListener());
         engine.setCustomPreBPMNParseListeners(listeners);

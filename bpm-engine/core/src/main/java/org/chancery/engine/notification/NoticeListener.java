@@ -10,25 +10,14 @@ import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
 
 /** Stores a notice at the end of the transaction, so that it follows the acknowledgement of a new case. Identical notices in one transaction are sent once. */
-record NoticeListener(String caseNumber, Map<String, String> texts, Instant at) implements CommandContextListener {
-
-    void register() {
-        Context.getCommandContext().registerCommandContextListener(this);
-    }
+record NoticeListener(String caseNumber, Map<String, String> texts, Instant at) implements CaseCommitListener {
 
     @Override
-    public void onCommandContextClose(CommandContext context) {
-        Connection connection = CommandTransactionRunner.connection(context);
+    public void beforeCommit(Connection connection) {
         NotificationRepository notifications = new NotificationRepository(connection);
-        notifications.lockCase(caseNumber);
         new CaseRepository(connection)
                 .findByNumber(caseNumber)
                 .filter(file -> !file.isExOfficio())
                 .ifPresent(file -> notifications.addNotice(file, texts, at));
-    }
-
-    @Override
-    public void onCommandFailed(CommandContext context, Throwable failure) {
-        // the step did not happen
     }
 }

@@ -8,10 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.api.cases.NextAction;
+import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.notification.NotificationService.CaseNotification;
 import org.chancery.engine.api.notification.NotificationService.Kind;
+import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.sql.Jdbc;
 
@@ -28,18 +32,54 @@ record NotificationRepository(Connection connection) {
             Status status,
             Optional<Instant> promised,
             Optional<Instant> statutory,
-            Optional<Instant> paused) {
+            Optional<Instant> paused,
+            boolean askedForAction) {
 
-        static final NotifiedState INITIAL =
-                new NotifiedState(0, Kind.RECEIVED, Status.OPEN, Optional.empty(), Optional.empty(), Optional.empty());
-
-        NotifiedState next(Kind nextKind, CaseEntity file, Optional<Instant> pausedSince) {
-            return new NotifiedState(
-                    number + 1, nextKind, file.status(), file.promisedAt(), file.statutoryAt(), pausedSince);
-        }
+        static final NotifiedState INITIAL = new NotifiedState(
+                0, Kind.RECEIVED, Status.OPEN, Optional.empty(), Optional.empty(), Optional.empty(), false);
 
         boolean hasDatesOf(CaseEntity file) {
             return promised.equals(file.promisedAt()) && statutory.equals(file.statutoryAt());
+        }
+    }
+
+    /** @param stopped whether a decision has stopped the legal clock */
+    record ClockState(Optional<Instant> pausedSince, boolean stopped) {}
+
+    /** A next action that a notification has announced. */
+    record ToldAction(String recipient, NextAction action) {
+
+        boolean matches(String person, NextAction open) {
+            return recipient.equals(person)
+                    && action.id().equals(open.id())
+                    && action.due().equals(open.due());
+        }
+    }
+
+    /** The JSON in {@code ACTION_}. Its due date is in epoch milliseconds, and null if there is none. */
+    record StoredAction(
+            String id,
+            NextAction.Kind kind,
+            String definitionId,
+            String element,
+            String name,
+            Long due,
+            NextAction.Consequence ifMissed) {
+
+        static StoredAction of(NextAction action) {
+            return new StoredAction(
+                    action.id(),
+                    action.kind(),
+                    action.definitionId(),
+                    action.element(),
+                    action.name(),
+                    action.due().map(Instant::toEpochMilli).orElse(null),
+                    action.ifMissed());
+        }
+
+        NextAction toAction() {
+            Optional<Instant> date = Optional.ofNullable(due).map(Instant::ofEpochMilli);
+            return new NextAction(id, kind, definitionId, element, name, date, ifMissed);
         }
     }
 
@@ -56,50 +96,116 @@ record NotificationRepository(Connection connection) {
                                 Status.valueOf(row.getString("STATUS_")),
                                 Jdbc.instant(row, "PROMISED_AT_"),
                                 Jdbc.instant(row, "STATUTORY_AT_"),
-                                Jdbc.instant(row, "PAUSED_AT_")),
+                                Jdbc.instant(row, "PAUSED_AT_"),
+                                row.getString("ACTION_") != null),
                         caseNumber)
                 .orElse(NotifiedState.INITIAL);
     }
 
-    /** Locks the case row and returns when its legal clock was paused, if it is paused. */
-    Optional<Instant> lockCase(String caseNumber) {
+    void lockCase(String caseNumber) {
         new CaseRepository(connection).lock(caseNumber);
+    }
+
+    ClockState findClock(String caseNumber) {
         return Jdbc.query(
                         connection,
-                        "select PAUSED_AT_ from CH_CASE where NUMBER_ = ?",
-                        row -> Jdbc.instant(row, "PAUSED_AT_"),
+                        "select PAUSED_AT_, CLOCK_STOPPED_AT_ from CH_CASE where NUMBER_ = ?",
+                        row -> new ClockState(
+                                Jdbc.instant(row, "PAUSED_AT_"),
+                                Jdbc.instant(row, "CLOCK_STOPPED_AT_").isPresent()),
                         caseNumber)
                 .getFirst();
     }
 
-    /** Adds a case's next notification and enqueues it for each channel for which the applicant has an address. */
-    void add(CaseEntity file, NotifiedState state, Instant at, Optional<Instant> due) {
-        if (state.number() > 1) {
+    /**
+     * Adds a case's next notification, and enqueues it for each channel for which the recipient has an address.
+     *
+     * @param watched the office's deadline. For the applicant, it replaces the one that was monitored before.
+     * @return its number
+     */
+    int add(
+            CaseEntity file,
+            String recipient,
+            Kind kind,
+            Optional<Instant> pausedSince,
+            Instant at,
+            Optional<Instant> due,
+            Optional<Instant> watched) {
+        int number = nextNumber(file);
+        if (number > 1 && recipient.equals(file.applicant())) {
             Jdbc.update(
                     connection,
-                    "update CH_NOTIFICATION set WATCH_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                    "update CH_NOTIFICATION set WATCH_AT_ = ? where CASE_NUMBER_ = ? and WATCH_AT_ is not null",
                     Optional.empty(),
-                    file.number(),
-                    state.number() - 1);
+                    file.number());
         }
-        int number = nextNumber(file);
         Jdbc.update(
                 connection,
                 "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, PROMISED_AT_,"
                         + " STATUTORY_AT_, PAUSED_AT_, DUE_AT_, WATCH_AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 file.number(),
                 number,
-                file.applicant(),
-                state.kind(),
-                state.status(),
+                recipient,
+                kind,
+                file.status(),
                 at,
-                state.promised(),
-                state.statutory(),
-                state.paused(),
+                file.promisedAt(),
+                file.statutoryAt(),
+                pausedSince,
                 due,
-                due.filter(date ->
-                        state.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
-        enqueue(file, file.applicant(), number, at);
+                watched);
+        enqueue(file, recipient, number, at);
+        return number;
+    }
+
+    /** Does nothing until every node is upgraded. The notification then only says that something is needed. */
+    void setAction(String caseNumber, int number, NextAction action, Optional<Instant> remindAt) {
+        if (ActiveSchemaVersion.of(connection, NotificationsModule.ID) > SchemaVersions.FIRST) {
+            Jdbc.update(
+                    connection,
+                    "update CH_NOTIFICATION set ACTION_ = ?, REMIND_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                    JsonCodec.write(StoredAction.of(action)),
+                    remindAt,
+                    caseNumber,
+                    number);
+        }
+    }
+
+    List<ToldAction> findToldActions(String caseNumber) {
+        return queryActions("ACTION_ is not null", caseNumber);
+    }
+
+    /** Returns the actions whose reminder is due, and ends their monitoring. */
+    List<ToldAction> takeDueReminders(String caseNumber, Instant now) {
+        List<ToldAction> due = queryActions("REMIND_AT_ <= ?", caseNumber, now);
+        Jdbc.update(
+                connection,
+                "update CH_NOTIFICATION set REMIND_AT_ = ? where CASE_NUMBER_ = ? and REMIND_AT_ <= ?",
+                Optional.empty(),
+                caseNumber,
+                now);
+        return due;
+    }
+
+    private List<ToldAction> queryActions(String condition, Object... values) {
+        return Jdbc.query(
+                connection,
+                "select APPLICANT_, ACTION_ from CH_NOTIFICATION where CASE_NUMBER_ = ? and " + condition,
+                row -> new ToldAction(row.getString(1), parseAction(row.getString(2))),
+                values);
+    }
+
+    private static NextAction parseAction(String json) {
+        return JsonCodec.read(json, StoredAction.class).toAction();
+    }
+
+    List<String> findCasesToRemind(Instant now, int limit) {
+        return Jdbc.strings(
+                        connection,
+                        "select CASE_NUMBER_ from CH_NOTIFICATION where REMIND_AT_ > 0 and REMIND_AT_ <= ?"
+                                + " order by REMIND_AT_ fetch first ? rows only",
+                        now,
+                        limit);
     }
 
     /** Adds and enqueues a notice. The deadline of the previous notification stays monitored. */
@@ -118,22 +224,6 @@ record NotificationRepository(Connection connection) {
                 texts.get("zh-CN"),
                 texts.get("en"));
         enqueue(file, file.applicant(), number, at);
-    }
-
-    void addForParty(CaseEntity file, String personId, Kind kind, Instant at, Optional<Instant> due) {
-        int number = nextNumber(file);
-        Jdbc.update(
-                connection,
-                "insert into CH_NOTIFICATION (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, DUE_AT_)"
-                        + " values (?, ?, ?, ?, ?, ?, ?)",
-                file.number(),
-                number,
-                personId,
-                kind,
-                file.status(),
-                at,
-                due);
-        enqueue(file, personId, number, at);
     }
 
     String findRecipient(String caseNumber, int number) {
@@ -169,16 +259,9 @@ record NotificationRepository(Connection connection) {
                 limit);
     }
 
-    boolean isOverdue(String caseNumber, int number, Instant now) {
-        return Jdbc.query(
-                        connection,
-                        "select WATCH_AT_ from CH_NOTIFICATION where CASE_NUMBER_ = ? and NUMBER_ = ?",
-                        row -> Jdbc.instant(row, "WATCH_AT_"),
-                        caseNumber,
-                        number)
-                .getFirst()
-                .filter(now::isAfter)
-                .isPresent();
+    boolean isOverdue(String caseNumber, Instant now) {
+        String sql = "select count(*) from CH_NOTIFICATION where CASE_NUMBER_ = ? and WATCH_AT_ < ?";
+        return Jdbc.number(connection, sql, caseNumber, now) > 0;
     }
 
     List<CaseNotification> findByApplicant(String applicant, Instant since, int limit) {
@@ -240,6 +323,7 @@ record NotificationRepository(Connection connection) {
                 Jdbc.instant(row, "DUE_AT_"),
                 Jdbc.instant(row, "READ_AT_").isPresent(),
                 new NotificationOutboxRepository(connection).deliveries(caseNumber, number),
-                english == null ? Map.of() : Map.of("en", english, "zh-CN", row.getString("TEXT_ZH_")));
+                english == null ? Map.of() : Map.of("en", english, "zh-CN", row.getString("TEXT_ZH_")),
+                Optional.ofNullable(row.getString("ACTION_")).map(NotificationRepository::parseAction));
     }
 }

@@ -25,11 +25,13 @@ import org.slf4j.LoggerFactory;
 /** Notifies applicants and parties of changes to their cases. */
 public final class NotificationsModule implements ServiceExtension, CaseExtension, TemplateExtension {
 
+    static final String ID = "notifications";
+
     private static final Logger LOG = LoggerFactory.getLogger(NotificationsModule.class);
 
     @Override
     public String id() {
-        return "notifications";
+        return ID;
     }
 
     @Override
@@ -46,7 +48,7 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
                                 c.clock(),
                                 c.config().retention().notifications()),
                         CrossShardNotificationService.class);
-        c.leaderTasks().add(new MissedDeadlineNotifier(c.transactions(), c.clock()));
+        c.leaderTasks().add(new DeadlineNotifier(c.transactions(), c.models().files(), c.clock()));
         for (NotificationChannel channel : channels) {
             c.leaderTasks().add(new OutboxDispatcher(channel, c.transactions(), c.models(), c.keys(), c.clock()));
         }
@@ -59,20 +61,12 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
 
     @Override
     public void onCaseStarted(String caseNumber, InstantSource clock) {
-        Context.getCommandContext()
-                .registerCommandContextListener(new CaseNotificationListener(caseNumber, true, clock));
+        new CaseNotificationListener(caseNumber, true).register();
     }
 
     @Override
     public void onCaseChanged(String caseNumber, InstantSource clock) {
-        Context.getCommandContext()
-                .registerCommandContextListener(new CaseNotificationListener(caseNumber, false, clock));
-    }
-
-    @Override
-    public void onPartyTask(
-            Connection connection, CaseEntity subject, String personId, Instant at, Optional<Instant> due) {
-        new NotificationRepository(connection).addForParty(subject, personId, NotificationService.Kind.TASK, at, due);
+        new CaseNotificationListener(caseNumber, false).register();
     }
 
     /** Copies the applicant's addresses to the new case's shard if it has none. */

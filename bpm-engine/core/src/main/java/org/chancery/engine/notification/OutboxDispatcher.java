@@ -152,7 +152,7 @@ public final class OutboxDispatcher implements Runnable {
                         .filter(contact -> contact.channel().equals(channel.name()))
                         .findFirst()
                         .map(to -> new Envelope(
-                                to, notification, models.texts(notification.definitionId(), to.language())));
+                                to, notification, notification.modelTexts(id -> models.texts(id, to.language()))));
     }
 
     private Outcome send(Envelope message) {

@@ -5,18 +5,29 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.api.model.PackManifest;
 import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.api.sla.SlaPolicy;
+import org.chancery.engine.api.sla.SlaPolicy.PauseReason;
 import org.chancery.engine.api.sla.SlaService.Limit;
 import org.chancery.engine.api.sla.SlaService.Pause;
+import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.rowimage.SchemaModules;
+import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.sla.SlaClockRepository.StoredClock;
+import org.chancery.engine.sla.SlaEventRecorder.Cause;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /** A case's legal clock, locked for the current transaction. Updates its rows, record and process together. */
 public final class CaseSlaClock {
+
+    /** Leaves room for one pause of each other reason within the limit that verifiers accept. */
+    private static final int MAX_AUTOMATIC_PAUSES = 20;
+
 
     private final Connection connection;
     private final SlaClockRepository repository;
@@ -24,7 +35,7 @@ public final class CaseSlaClock {
     private final String number;
     private final String rootId;
     private final Instant now;
-    private final Optional<StoredClock> stored;
+    private Optional<StoredClock> stored;
 
     /** @param rootId the case's root process instance */
     public CaseSlaClock(Connection connection, String number, String rootId, Instant now) {
@@ -54,6 +65,7 @@ public final class CaseSlaClock {
     public boolean start(SlaPolicy policy, BusinessCalendar businessCalendar) {
         SlaClockHistory history = SlaClockHistory.start(policy, now);
         markIfLate();
+        clearStop();
         recorder.recordStart(history, businessCalendar);
         return save(history, businessCalendar).provisional();
     }
@@ -72,13 +84,70 @@ public final class CaseSlaClock {
         if (isStarted()) {
             throw new IllegalStateException("cannot set fixed deadlines on a case that has a clock");
         }
+        clearStop();
         new CaseRepository(connection).updateDeadlines(number, promised, statutory);
         recorder.transitions().recordDeadlines(promised, statutory);
     }
 
+    /** Stops the clock because the case is decided. Its remaining steps can no longer make it late. */
+    public void stop(Optional<BusinessCalendar> businessCalendar) {
+        if (!isRunning() || !followsCase()) {
+            return;
+        }
+        if (stored.flatMap(StoredClock::history).filter(history -> history.isPaused(now)).isPresent()) {
+            resume(businessCalendar.orElseThrow(), Cause.CASE);
+            stored = repository.find(number);
+        }
+        close();
+        repository.markStopped(number, Optional.of(now));
+        recorder.recordStop();
+    }
+
+    private void clearStop() {
+        if (stored.isPresent() && !isRunning()) {
+            repository.markStopped(number, Optional.empty());
+        }
+    }
+
+    /** Pauses the clock because the office now waits for the applicant or a party, if the service allows that. */
+    void pauseForApplicant(Optional<BusinessCalendar> businessCalendar) {
+        boolean allowed = isRunning()
+                && !now.isAfter(stored.orElseThrow().dates().statutory())
+                && stored.flatMap(StoredClock::history)
+                        .filter(history -> history.policy().grounds().containsKey(PauseReason.SUPPLEMENT))
+                        .filter(history -> !history.isPaused(now) && history.pauses().size() < MAX_AUTOMATIC_PAUSES)
+                        .isPresent();
+        if (allowed && followsCase()) {
+            pause(PauseReason.SUPPLEMENT, businessCalendar.orElseThrow(), Cause.CASE);
+        }
+    }
+
+    /** Ends a pause for the applicant's answer, also one that a clerk has started. */
+    void resumeAfterAnswer(Optional<BusinessCalendar> businessCalendar) {
+        boolean waiting = isRunning()
+                && stored.flatMap(StoredClock::history)
+                        .filter(history -> history.isPaused(now)
+                                && history.pauses().getLast().reason() == PauseReason.SUPPLEMENT)
+                        .isPresent();
+        if (waiting && followsCase()) {
+            resume(businessCalendar.orElseThrow(), Cause.CASE);
+        }
+    }
+
+    private boolean isRunning() {
+        return stored.filter(clock -> clock.ended().isEmpty()).isPresent();
+    }
+
+    /** The clocks of packs in the format of release 1.0.0 change only by hand, as do all until every node is upgraded. */
+    private boolean followsCase() {
+        return EngineTransaction.of(connection).findPackFormat(process().getProcessDefinitionId())
+                        > PackManifest.FIRST_FORMAT
+                && ActiveSchemaVersion.of(connection, SchemaModules.CORE) > SchemaVersions.FIRST;
+    }
+
     /** Closes the clock and any active pause when the case ends. */
     public void close() {
-        if (stored.isEmpty()) {
+        if (!isRunning()) {
             return;
         }
         markIfLate();
@@ -93,24 +162,24 @@ public final class CaseSlaClock {
     }
 
     private void markIfLate() {
-        if (stored.filter(before -> before.dates().isLate(now)).isPresent()) {
+        if (isRunning() && stored.orElseThrow().dates().isLate(now)) {
             repository.markClosedLate(number, now);
         }
     }
 
-    void pause(SlaPolicy.PauseReason reason, BusinessCalendar businessCalendar) {
+    void pause(PauseReason reason, BusinessCalendar businessCalendar, Cause cause) {
         SlaClockHistory history = history();
         Pause pause = new Pause(
                 reason,
                 now,
                 businessCalendar.deadline(now, history.policy().grounds().get(reason), List.of()));
-        recorder.recordPause(pause);
+        recorder.recordPause(pause, cause);
         save(history.withPause(pause), businessCalendar);
     }
 
-    void resume(BusinessCalendar businessCalendar) {
+    void resume(BusinessCalendar businessCalendar, Cause cause) {
         SlaClockHistory resumed = history().withResume(now);
-        recorder.recordResume(resumed.pauses().getLast());
+        recorder.recordResume(resumed.pauses().getLast(), cause);
         save(resumed, businessCalendar);
     }
 

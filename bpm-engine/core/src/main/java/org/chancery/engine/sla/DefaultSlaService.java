@@ -15,6 +15,7 @@ import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.sla.SlaEventRecorder.Cause;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -56,12 +57,12 @@ public record DefaultSlaService(
                 actor,
                 caseNumber,
                 permissions -> permissions.checkPause(reason),
-                (caseClock, businessCalendar) -> caseClock.pause(reason, businessCalendar));
+                (caseClock, businessCalendar) -> caseClock.pause(reason, businessCalendar, Cause.STAFF));
     }
 
     @Override
     public void resume(Actor actor, String caseNumber) {
-        execute(actor, caseNumber, SlaPermissions::checkResume, CaseSlaClock::resume);
+        execute(actor, caseNumber, SlaPermissions::checkResume, (caseClock, businessCalendar) -> caseClock.resume(businessCalendar, Cause.STAFF));
     }
 
     @Override

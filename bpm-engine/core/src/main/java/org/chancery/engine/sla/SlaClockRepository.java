@@ -26,6 +26,7 @@ record SlaClockRepository(Connection connection) {
      * A case's stored clock.
      *
      * @param history empty if the case has only fixed dates
+     * @param ended when a decision or the end of the case stopped the clock
      * @param closedLate when this or an earlier clock of the case was last closed late
      */
     record StoredClock(
@@ -40,8 +41,8 @@ record SlaClockRepository(Connection connection) {
     Optional<StoredClock> find(String number) {
         return Jdbc.first(
                 connection,
-                "select c.PROMISED_AT_, c.STATUTORY_AT_, c.AT_RISK_AT_, c.PAUSED_AT_, c.ENDED_AT_,"
-                        + " c.CLOSED_LATE_AT_, k.* from CH_CASE c left join CH_CLOCK k on k.CASE_NUMBER_ = c.NUMBER_"
+                "select c.PROMISED_AT_, c.STATUTORY_AT_, c.AT_RISK_AT_, c.PAUSED_AT_,"
+                        + " coalesce(c.CLOCK_STOPPED_AT_, c.ENDED_AT_) as ENDED_AT_, c.CLOSED_LATE_AT_, k.* from CH_CASE c left join CH_CLOCK k on k.CASE_NUMBER_ = c.NUMBER_"
                         + " where c.NUMBER_ = ? and c.PROMISED_AT_ is not null",
                 SlaClockRepository::mapRow,
                 number);
@@ -96,6 +97,11 @@ record SlaClockRepository(Connection connection) {
                                 ? Stream.of(history.pauses().getLast().until())
                                 : Stream.empty())
                 .min(Comparator.naturalOrder());
+    }
+
+    /** @param at empty if a new clock replaces the stopped one */
+    void markStopped(String number, Optional<Instant> at) {
+        Jdbc.update(connection, "update CH_CASE set CLOCK_STOPPED_AT_ = ? where NUMBER_ = ?", at, number);
     }
 
     void markClosedLate(String number, Instant at) {

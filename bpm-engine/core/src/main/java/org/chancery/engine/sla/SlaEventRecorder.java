@@ -15,6 +15,12 @@ import org.chancery.engine.spi.record.BusinessTransition;
 /** Records clock events in the ledger, with enough data to recalculate deadlines independently (ADR 0033). */
 record SlaEventRecorder(CaseEventRecorder transitions) {
 
+    /** What has paused or resumed a clock. */
+    enum Cause {
+        STAFF,
+        CASE
+    }
+
     void recordStart(SlaClockHistory history, BusinessCalendar businessCalendar) {
         SlaPolicy policy = history.policy();
         Map<String, String> reasons = new TreeMap<>();
@@ -31,13 +37,18 @@ record SlaEventRecorder(CaseEventRecorder transitions) {
                 .with("grounds", reasons.isEmpty() ? null : reasons));
     }
 
-    void recordPause(Pause pause) {
-        transitions.add(
-                pauseTransition("clock-paused", pause).with("from", pause.from().toString()));
+    void recordPause(Pause pause, Cause cause) {
+        transitions.add(pauseTransition("clock-paused", pause)
+                .with("from", pause.from().toString())
+                .with("automatic", cause == Cause.CASE ? true : null));
     }
 
-    void recordResume(Pause pause) {
-        transitions.add(pauseTransition("clock-resumed", pause));
+    void recordResume(Pause pause, Cause cause) {
+        transitions.add(pauseTransition("clock-resumed", pause).with("automatic", cause == Cause.CASE ? true : null));
+    }
+
+    void recordStop() {
+        transitions.add(transitions.newProgressTransition("clock-stopped"));
     }
 
     /** Records that a pause reached its maximum length, which changes no deadline. */

@@ -19,7 +19,8 @@ import org.chancery.engine.task.ActorAuthority;
 /** Queries watchlists within a supervisor's own scope. A paused case is not at risk, but a late one stays late. */
 record SlaWatchlistQuery(Connection connection, SlaStatusReader statusReader) {
 
-    private static final String RUNNING = "c.ENDED_AT_ is null and c.PAUSED_AT_ is null";
+    private static final String UNDECIDED = "c.ENDED_AT_ is null and c.CLOCK_STOPPED_AT_ is null";
+    private static final String RUNNING = UNDECIDED + " and c.PAUSED_AT_ is null";
 
     private record Match(String number, Instant since) {}
 
@@ -46,7 +47,7 @@ record SlaWatchlistQuery(Connection connection, SlaStatusReader statusReader) {
         return switch (watchlist) {
             case AT_RISK ->
                 find("PROMISED_AT_", "", RUNNING + " and c.PROMISED_AT_ >= ? and c.AT_RISK_AT_ <= ?", scope, now, now);
-            case LATE -> find("PROMISED_AT_", "", "c.ENDED_AT_ is null and c.PROMISED_AT_ < ?", scope, now);
+            case LATE -> find("PROMISED_AT_", "", UNDECIDED + " and c.PROMISED_AT_ < ?", scope, now);
             case CLOSED_LATE ->
                 CaseArchive.of(connection)
                         .query(projection -> new SlaWatchlistQuery(projection, statusReader)

@@ -7,14 +7,18 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.sla.SlaService.WaitState;
 import org.chancery.engine.api.sla.SlaService.WaitState.Reason;
 import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.nextaction.NextActionReader;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.sql.Jdbc;
@@ -42,19 +46,19 @@ record WaitStateReader(
                         .get(task.element())
                         .optional())
                 .toList();
+        Map<String, List<NextAction>> actions = new NextActionReader(connection, files).findAll(caseEntity);
+        Optional<String> awaited = Stream.concat(Stream.of(actor.personId()), actions.keySet().stream())
+                .filter(actions::containsKey)
+                .findFirst();
         OpenStep open = findStep("ACT_RU_INCIDENT", "ACTIVITY_ID_", Reason.STUCK, caseEntity)
+                .or(() -> awaited.map(person ->
+                        toStep(actions.get(person).getFirst(), person.equals(caseEntity.applicant()))))
                 .or(() -> tasks.stream().min(Comparator.comparing(OpenStep::reason)))
                 .or(() -> findStep("ACT_RU_EXT_TASK", "ACT_ID_", Reason.SYSTEM, caseEntity))
                 .orElse(new OpenStep("", Reason.SYSTEM, caseEntity.definitionId(), "", "", Optional.empty()));
-        String party = open.reason() == Reason.APPLICANT
-                ? files.process(open.definitionId()).taskParties().get(open.element())
-                : null;
-        String owner = party == null
-                ? caseEntity.applicant()
-                : new PartyRepository(connection)
-                        .findJoined(caseEntity.number())
-                        .get(party);
-        Reason reason = isSuspended(caseEntity) ? Reason.SUSPENDED : party == null ? open.reason() : Reason.PARTY;
+        Reason reason = isSuspended(caseEntity) ? Reason.SUSPENDED : open.reason();
+        boolean mine = actor.personId().equals(awaited.orElse(caseEntity.applicant()))
+                && (open.reason() != Reason.PARTY || !actor.personId().equals(caseEntity.applicant()));
         String template = reason == Reason.SYSTEM ? findTemplate(caseEntity, open.element()) : "";
         return () -> new WaitState(
                 reason,
@@ -63,10 +67,15 @@ record WaitStateReader(
                 files.process(open.definitionId()).names().getOrDefault(open.element(), ""),
                 open.group(),
                 reason == Reason.QUEUE ? queuePosition.applyAsInt(open.id(), open.group()) : 0,
-                tasks.size() - (tasks.contains(open) ? 1 : 0),
+                (int) tasks.stream().filter(task -> !open.id().split("/")[0].equals(task.id())).count(),
                 open.due(),
-                actor.personId().equals(owner),
+                mine,
                 template);
+    }
+
+    private static OpenStep toStep(NextAction action, boolean ofApplicant) {
+        Reason reason = ofApplicant && action.kind() != NextAction.Kind.INVITATION ? Reason.APPLICANT : Reason.PARTY;
+        return new OpenStep(action.id(), reason, action.definitionId(), action.element(), "", action.due());
     }
 
     private String findTemplate(CaseEntity caseEntity, String element) {

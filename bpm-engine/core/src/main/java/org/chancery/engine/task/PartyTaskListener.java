@@ -39,12 +39,7 @@ public final class PartyTaskListener implements TaskListener {
         Connection connection = TaskAuthorizationSession.connection();
         Optional<CaseEntity> file =
                 new CaseRepository(connection).findByRoot(task.getExecution().getRootProcessInstanceId());
-        file.flatMap(found -> ownerOf(task, found)).ifPresent(person -> {
-            task.setAssignee(person);
-            Optional<Instant> due = Optional.ofNullable(task.getDueDate()).map(Date::toInstant);
-            Instant now = TaskAuthorizationSession.current().now();
-            CaseExtension.installed().forEach(module -> module.onPartyTask(connection, file.get(), person, now, due));
-        });
+        file.flatMap(found -> ownerOf(task, found)).ifPresent(task::setAssignee);
     }
 
     static Optional<String> partyOf(TaskEntity task) {

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.operaton.InterventionGuard;
 import org.chancery.engine.organisation.StaffRepository;
@@ -95,6 +96,11 @@ public final class TaskAuthorizationSession implements InterventionGuard {
                                 .find(person)
                                 .orElseThrow()
                                 .account()));
+    }
+
+    /** Returns the deployed models of the current command's shard. */
+    public static DeploymentResourceCache files() {
+        return current().shard.replica().models().files();
     }
 
     AccountService accounts() {

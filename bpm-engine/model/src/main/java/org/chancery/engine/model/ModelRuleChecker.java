@@ -37,6 +37,7 @@ public final class ModelRuleChecker {
             new ExpressionRule(),
             new TaskAssignmentRule(),
             new PartyRule(),
+            new WaitsForRule(),
             new SeparationRule(),
             new FlowIdRequiredRule(),
             new ReservedNameRule(),

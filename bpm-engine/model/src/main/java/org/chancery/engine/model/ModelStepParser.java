@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.model.ModelStep.Kind;
 import org.chancery.engine.spi.template.TemplateTask;
@@ -33,6 +34,7 @@ final class ModelStepParser {
      */
     static Optional<ModelStep> parse(BpmnNode node, boolean separated) {
         Optional<TemplateTask> template = TemplateRule.tryParse(node.element());
+        boolean optional = BpmnDom.property(node.element(), OPTIONAL).equals(Optional.of("true"));
         return classify(node)
                 .map(kind -> new ModelStep(
                         node.element().getAttribute("id"),
@@ -45,9 +47,18 @@ final class ModelStepParser {
                         BpmnDom.property(node.element(), TARGET).flatMap(ModelStepParser::parseTarget),
                         template,
                         template.map(TemplateTask::hasLastingEffect).orElseGet(() -> actsOutsideCase(node)),
-                        BpmnDom.property(node.element(), OPTIONAL)
-                                .filter("true"::equals)
-                                .isPresent()));
+                        optional,
+                        (node.is("boundaryEvent") || node.is("startEvent")) && node.isInterrupting(),
+                        optional ? Optional.empty() : findAwaitedPerson(node, template)));
+    }
+
+    private static Optional<String> findAwaitedPerson(BpmnNode node, Optional<TemplateTask> template) {
+        boolean personalTask = node.is("userTask")
+                && BpmnDom.extension(node.element(), "candidateGroups").isEmpty();
+        boolean payment = template.filter(TemplateTask::collectsPayment).isPresent();
+        return PartyRule.of(node.element())
+                .or(() -> BpmnDom.property(node.element(), WaitsForRule.WAITS_FOR))
+                .or(() -> Optional.of(FormField.APPLICANT).filter(any -> personalTask || payment));
     }
 
     /** Returns whether the node broadcasts a signal, or calls a worker or handler, whose effects are unknown. */

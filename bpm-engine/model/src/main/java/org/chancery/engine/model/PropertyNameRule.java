@@ -42,6 +42,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ModelStepParser.TARGET,
             ModelStepParser.OPTIONAL,
             PartyRule.PARTY,
+            WaitsForRule.WAITS_FOR,
             SeparationRule.SEPARATE_FROM,
             SeparationRule.CORRECTION_NOTICE,
             ProcessMetadataParser.OPENS_DOCUMENTS,

@@ -17,6 +17,7 @@ import org.chancery.console.shell.ShardUrls;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.ledger.Ledger;
@@ -68,7 +69,8 @@ class CaseController {
                 incidents(view),
                 view.fields().stream()
                         .map(field -> new Field(field.name(), field.state(), field.value()))
-                        .toList());
+                        .toList(),
+                at.isPresent() ? List.of() : engine.cases().nextActions(CurrentUser.actor(), number));
     }
 
     /** Returns the elements with incidents. Only administrators see the technical messages. */
@@ -150,7 +152,8 @@ class CaseController {
             Optional<Instant> statutory,
             List<String> tokens,
             Map<String, String> incidents,
-            List<Field> fields) {}
+            List<Field> fields,
+            List<NextAction> nextActions) {}
 
     record Field(String name, CaseService.Field.State state, Optional<String> value) {}
 

@@ -91,7 +91,8 @@ class MailChannelTest {
                         Optional.of(Instant.parse("2026-11-30T10:00:00Z")),
                         false,
                         Map.of(),
-                        Map.of()),
+                        Map.of(),
+                        Optional.empty()),
                 Map.of("status.SUPPLEMENT_ASKED", "(the model's own words)"));
     }
 

@@ -20,4 +20,13 @@ public class CaseStatusTag extends Span {
             setText(getTranslation(key));
         }
     }
+
+    /** Replaces "in progress" while the case waits for the user. Any other status says more than that. */
+    public CaseStatusTag withActionNeeded(boolean needed) {
+        if (needed && removeClassName("tag-open")) {
+            addClassName("tag-supplement-asked");
+            setText(getTranslation("nav.asked"));
+        }
+        return this;
+    }
 }

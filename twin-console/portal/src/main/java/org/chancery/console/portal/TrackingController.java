@@ -98,11 +98,12 @@ record TrackingController(PortalRenderer portal, ServiceDirectory directory, Eng
                         () -> summary.promised()
                                 .ifPresent(by -> facts.add(
                                         Map.entry(page.t("case.promised"), time.longDate(by, page.locale())))));
-        String advice = switch (summary.status()) {
-            case OPEN -> page.t("track.open");
-            case SUPPLEMENT_ASKED -> page.t("track.action-needed");
-            default -> page.t("track.decided");
-        };
+        boolean actionNeeded = summary.status() == CaseService.Status.SUPPLEMENT_ASKED
+                || engine.service(PublicCaseService.class).waitsForApplicant(summary.number(), page.parameter("code"));
+        String advice = page.t(
+                actionNeeded
+                        ? "track.action-needed"
+                        : summary.status() == CaseService.Status.OPEN ? "track.open" : "track.decided");
         String status = page.find("outcome." + summary.service() + "." + summary.status())
                 .orElse(page.t("status." + summary.status()));
         page.back("track", page.t("track.another"))

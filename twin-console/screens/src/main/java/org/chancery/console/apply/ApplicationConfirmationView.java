@@ -16,8 +16,10 @@ import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseView;
+import org.chancery.console.cases.NextActionPanel;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
@@ -33,14 +35,16 @@ import org.chancery.engine.api.transparency.PublicCaseService;
 public class ApplicationConfirmationView extends AbstractConsoleView implements HasUrlParameter<String> {
 
     private final transient Engine engine;
+    private final transient MessageBundles messages;
     private final transient ModelTextCache texts;
     private final transient DateTimeFormats time;
     private final transient DisplayNameResolver people;
 
     public ApplicationConfirmationView(
-            Engine engine, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people) {
+            Engine engine, MessageBundles messages, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people) {
         super("applied.title");
         this.engine = engine;
+        this.messages = messages;
         this.texts = texts;
         this.time = time;
         this.people = people;
@@ -72,6 +76,13 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
             CounterFilingPanel names = new CounterFilingPanel(engine.cases(), people);
             names.show(summary, true);
             add(names, new Paragraph(t("counter.hand-over")));
+            if (tracking.waitsForApplicant(number, code)) {
+                add(paragraph("inset", t("counter.action-needed")));
+            }
+        } else {
+            NextActionPanel actions = new NextActionPanel(messages, texts, time);
+            add(actions);
+            actions.show(engine.cases().nextActions(user, number));
         }
         add(new H2(t(atCounter ? "counter.tell" : "applied.next")));
         summary.promised()

@@ -18,7 +18,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.task.UserTaskService;
 
-/** Says what a case needs from the user, and whether it is stuck. */
+/** Lists the staff tasks and optional tasks that the user can do in a case, and says whether it is stuck. */
 class CaseActionPanel extends Div {
 
     private final transient ModelTextCache texts;
@@ -32,9 +32,9 @@ class CaseActionPanel extends Div {
 
     /**
      * @param current whether the current state is shown, rather than a past one
-     * @param askedByModule whether a module's panel asks the applicant to act
+     * @param hasNextAction whether a {@link NextActionPanel} asks the user to act
      */
-    void show(CaseService.View view, List<UserTaskService.Task> userTasks, boolean current, boolean askedByModule) {
+    void show(CaseService.View view, List<UserTaskService.Task> userTasks, boolean current, boolean hasNextAction) {
         removeAll();
         Locale locale = getLocale();
         Actor user = CurrentUser.actor();
@@ -43,12 +43,12 @@ class CaseActionPanel extends Div {
                         getTranslation("case.stuck", texts.elementName(view.definitionId(), element, "", locale)),
                         user.hasRole(Actor.Role.ADMINISTRATOR) ? reason : getTranslation("case.stuck.text"))));
         List<UserTaskService.Task> required =
-                userTasks.stream().filter(task -> !isOptional(task)).toList();
+                userTasks.stream().filter(task -> !isOptional(task) && !task.group().isEmpty()).toList();
         if (!required.isEmpty()) {
             Section needed = Widgets.styled(new Section(new H2(getTranslation("nav.asked"))), "case-needed");
             required.forEach(task -> needed.add(taskLink(task)));
             add(needed);
-        } else if (current && !askedByModule && user.hasRole(Actor.Role.APPLICANT) && isWithOffice(view)) {
+        } else if (current && !hasNextAction && user.hasRole(Actor.Role.APPLICANT) && isWithOffice(view)) {
             add(Widgets.styled(new Paragraph(getTranslation("case.nothing-needed")), "inset"));
         }
         userTasks.stream()

@@ -38,21 +38,23 @@ class CaseHeader extends Div {
         });
     }
 
-    void show(CaseService.Summary summary) {
+    /** @param actionNeeded whether the case waits for the user */
+    void show(CaseService.Summary summary, boolean actionNeeded) {
         removeAll();
         Paragraph caption = Widgets.styled(new Paragraph(summary.number()), "caption", "case-number");
         H1 title = new H1(summary.title().isEmpty() ? summary.number() : summary.title());
-        KeyValueList dates = new KeyValueList().addItem(getTranslation("case.status"), new CaseStatusTag(summary));
+        KeyValueList dates = new KeyValueList().addItem(getTranslation("case.status"), new CaseStatusTag(summary).withActionNeeded(actionNeeded));
         dates.addClassName("across");
         dates.addItem(getTranslation("case.started"), time.dateTime(summary.started(), getLocale()));
         summary.ended()
                 .ifPresentOrElse(
                         ended -> dates.addItem(getTranslation("case.ended"), time.dateTime(ended, getLocale())),
                         () -> summary.promised()
+.filter(by -> !CaseOutcomePanel.hasOutcome(summary))
                                 .ifPresent(by -> dates.addItem(
                                         getTranslation("case.promised"), time.longDate(by, getLocale()))));
         summary.statutory()
-                .filter(by -> summary.ended().isEmpty())
+                .filter(by -> !CaseOutcomePanel.hasOutcome(summary))
                 .ifPresent(by -> dates.addItem(getTranslation("case.statutory"), time.longDate(by, getLocale())));
         if (shards.all().size() > 1) {
             ShardUrls address = new ShardUrls(shards.shardOf(summary.number()));

@@ -23,13 +23,16 @@ import org.chancery.console.shell.CaseStatusTag;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.NextActionFormatter;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
@@ -42,6 +45,8 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private static final int PAGE_SIZE = 25;
 
     private final transient Engine engine;
+    private final transient MessageBundles messages;
+    private final transient ModelTextCache modelTexts;
     private final transient DateTimeFormats time;
     private final TextField search = new TextField();
     private final Div list = new Div();
@@ -50,9 +55,11 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private int page;
 
     public CaseListView(
-            Engine engine, ShardRegistry shards, DateTimeFormats time, ErrorMessages errors, UiChangeBroadcaster live) {
+            Engine engine, ShardRegistry shards, MessageBundles messages, ModelTextCache modelTexts, DateTimeFormats time, ErrorMessages errors, UiChangeBroadcaster live) {
         super(CurrentUser.actor().hasRole(Role.APPLICANT) ? "cases.mine" : "cases.title");
         this.engine = engine;
+        this.messages = messages;
+        this.modelTexts = modelTexts;
         this.time = time;
         addClassName("wide");
         search.setLabel(t(applicant ? "cases.search" : "cases.search.staff"));
@@ -141,14 +148,28 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private void addRow(DataTable rows, CaseService.Summary summary, List<ModelService.Service> services) {
         RouterLink number = new RouterLink(summary.number(), CaseView.class, summary.number());
         number.addClassName("case-number");
+        List<NextAction> actions = applicant && summary.ended().isEmpty()
+                ? engine.cases().nextActions(CurrentUser.actor(), summary.number())
+                : List.of();
+        Div status = new Div(new CaseStatusTag(summary).withActionNeeded(!actions.isEmpty()));
+        actions.stream().limit(1).forEach(action -> status.add(new Div(describe(action))));
         rows.addRow(
                 number,
                 text(subject(summary, services)),
-                new CaseStatusTag(summary),
+                status,
                 text(time.dateTime(summary.started(), getLocale())),
                 text(summary.promised()
                         .map(by -> time.longDate(by, getLocale()))
                         .orElse("–")));
+    }
+
+    private String describe(NextAction action) {
+        String name = new NextActionFormatter(
+                        messages, time, modelTexts.get(action.definitionId(), getLocale()), getLocale())
+                .name(action);
+        return action.due()
+                .map(due -> t("next.due", name, time.dateTime(due, getLocale())))
+                .orElse(name);
     }
 
     private Div pager(boolean more) {

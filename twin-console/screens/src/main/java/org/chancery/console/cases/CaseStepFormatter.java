@@ -53,6 +53,7 @@ record CaseStepFormatter(
             "clock-resumed",
             "clock-lapsed",
             "clock-extended",
+            "clock-stopped",
             "clock-escalated",
             "modified",
             "migrated",

@@ -28,6 +28,7 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.ReceiptLink;
@@ -40,6 +41,7 @@ import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
@@ -59,10 +61,11 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
             CaseService.View view,
             List<CaseService.Step> steps,
             List<UserTaskService.Task> userTasks,
+            List<NextAction> nextActions,
             CaseCertificationService.Certification certification) {
 
         ViewState withCertification(CaseCertificationService.Certification other) {
-            return new ViewState(at, view, steps, userTasks, other);
+            return new ViewState(at, view, steps, userTasks, nextActions, other);
         }
     }
 
@@ -78,6 +81,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     private final CaseFieldsPanel fields;
     private final transient DocumentPanelFactory documentPanels;
     private final CaseOutcomePanel outcome;
+    private final NextActionPanel nextActions;
     private final CaseActionPanel actions;
     private final CaseStepTracker tracker;
     private final Div proofPage = new Div();
@@ -98,6 +102,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     public CaseView(
             Engine engine,
             ShardRegistry shards,
+            MessageBundles messages,
             ModelTextCache texts,
             DateTimeFormats time,
             DisplayNameResolver people,
@@ -127,11 +132,12 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");
         outcome = new CaseOutcomePanel(texts, modulePanels(Placement.OUTCOME));
+        nextActions = new NextActionPanel(messages, texts, time);
         actions = new CaseActionPanel(texts, time);
         tracker = new CaseStepTracker(texts);
         proofs.add(new Section(certificationPanel), proofPage, modulePanels(Placement.PROOF));
         Section progress = Widgets.styled(new Section(new H2(t("case.where")), tracker, clock), "case-progress");
-        add(back, historyBanner, header, outcome, actions, modulePanels(Placement.ACTIONS), progress);
+        add(back, historyBanner, header, nextActions, outcome, actions, modulePanels(Placement.ACTIONS), progress);
         add(modulePanels(Placement.BODY), tabArea);
         live.subscribe(this, this::refresh);
     }
@@ -214,6 +220,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
                 view,
                 steps,
                 userTasks,
+                at == NOW ? engine.cases().nextActions(CurrentUser.actor(), number) : List.of(),
                 shown == null ? certification : certification.stabilize(shown.certification()));
         ViewState before = shown;
         shown = now;
@@ -230,7 +237,8 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         CaseService.View view = now.view();
         updateHistoryBanner(now);
         setPageTitle(view.summary().title().isEmpty() ? number : view.summary().title());
-        header.show(view.summary());
+        header.show(view.summary(), !now.nextActions().isEmpty());
+        nextActions.show(now.nextActions());
         boolean withdrawn = view.summary().status() == CaseService.Status.WITHDRAWN; // the office met no deadline
         clock.show(now.at() == NOW && !withdrawn ? number : "");
         diagram.show(view);
@@ -241,7 +249,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
                 view,
                 now.userTasks(),
                 now.at() == NOW,
-                modulePanels.stream().anyMatch(ConsoleModule.CasePanel::asksForAction));
+                !now.nextActions().isEmpty());
         tracker.show(view, elements);
         status.show(view, elements, now.at() == NOW);
         proofPage.removeAll();

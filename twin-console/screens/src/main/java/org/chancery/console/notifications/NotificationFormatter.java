@@ -8,17 +8,24 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.NextActionFormatter;
 import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.notification.NotificationService.CaseNotification;
 import org.chancery.engine.api.notification.NotificationService.Kind;
 
 /** Formats notifications, with the same wording on screen and in every channel. */
 public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) {
 
+    private static final Set<Kind> REQUESTS = Set.of(Kind.ASKED, Kind.TASK, Kind.REMINDER);
+
     /** Returns a one-line summary of the event. */
     public String title(CaseNotification notification, Locale locale) {
         String status = texts.getTranslation("status." + notification.status(), locale);
-        return texts.getTranslation("notification." + notification.kind(), locale, status);
+        String title = texts.getTranslation("notification." + notification.kind(), locale, status);
+        return notification.action().isEmpty() || REQUESTS.contains(notification.kind())
+                ? title
+                : texts.getTranslation("notification.action.title", locale, title);
     }
 
     /**
@@ -32,9 +39,16 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
             return List.of(notification.texts().get(locale.getLanguage().equals("en") ? "en" : "zh-CN"));
         }
         List<String> sentences = new ArrayList<>();
-        sentences.add(modelTexts.getOrDefault(
-                "notice." + notification.kind(),
-                texts.getTranslation("notification." + notification.kind() + ".next", locale)));
+        if (notification.action().isPresent()) {
+            NextActionFormatter actions = new NextActionFormatter(texts, time, modelTexts, locale);
+            NextAction action = notification.action().get();
+            sentences.add(texts.getTranslation("notification.action", locale, actions.name(action)));
+            sentences.addAll(actions.deadline(action));
+        } else {
+            sentences.add(modelTexts.getOrDefault(
+                    "notice." + notification.kind(),
+                    texts.getTranslation("notification." + notification.kind() + ".next", locale)));
+        }
         if (Set.of(Kind.ASKED, Kind.DECIDED, Kind.CLOSED).contains(notification.kind())) {
             Optional.ofNullable(modelTexts.get("status." + notification.status()))
                     .ifPresent(sentences::add);
@@ -42,7 +56,10 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
                 sentences.add(modelTexts.getOrDefault("appeal", texts.getTranslation("case.appeal.text", locale)));
             }
         }
-        String dueKey = Set.of(Kind.ASKED, Kind.TASK).contains(notification.kind())
+        if (notification.action().isPresent()) {
+            return sentences;
+        }
+        String dueKey = REQUESTS.contains(notification.kind())
                 ? "notification.by.you"
                 : "notification.by.office";
         notification

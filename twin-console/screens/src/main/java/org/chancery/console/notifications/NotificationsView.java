@@ -116,7 +116,7 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
             item.addClassName("unread");
         }
         formatter
-                .sentences(notification, texts.get(notification.definitionId(), locale), locale)
+                .sentences(notification, notification.modelTexts(id -> texts.get(id, locale)), locale)
                 .forEach(sentence -> item.add(new Paragraph(sentence)));
         RouterLink number = new RouterLink(notification.caseNumber(), CaseView.class, notification.caseNumber());
         number.addClassName("case-number");

@@ -93,6 +93,10 @@ public interface CaseService {
     @Permission(OBJECT)
     Summary summary(Actor actor, @RouteByCase String caseNumber);
 
+    /** Returns what a case waits for this user to do, most urgent first. Optional tasks are not listed. */
+    @Permission(OBJECT)
+    List<NextAction> nextActions(Actor actor, @RouteByCase String caseNumber);
+
     /** Returns a case, limited to what the user may see. */
     @Permission(OBJECT)
     View view(Actor actor, @RouteByCase String caseNumber);

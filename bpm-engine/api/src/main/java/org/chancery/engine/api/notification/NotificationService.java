@@ -7,14 +7,17 @@ import static org.chancery.engine.api.Permission.Check.SELF;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.NextAction;
 
 /**
  * Manages notifications to applicants (ADR 0037). Each change to a case's public state creates one notification in the
@@ -115,8 +118,10 @@ public interface NotificationService {
         RECEIVED,
         /** The case waits for its applicant. */
         ASKED,
-        /** A task waits for a party. */
+        /** There is a new next action, or its date has moved. */
         TASK,
+        /** A next action is still open. */
+        REMINDER,
         /** The case is back with the office. */
         CONTINUED,
         PAUSED,
@@ -138,6 +143,7 @@ public interface NotificationService {
      * @param due the deadline for the next step; empty if there is none or it is unknown
      * @param deliveries the delivery status by name of each target channel
      * @param texts the text of a {@link Kind#NOTICE} by language tag; otherwise empty
+     * @param action what the recipient had to do next at that time; {@code due} is then its date
      */
     record CaseNotification(
             String caseNumber,
@@ -149,11 +155,24 @@ public interface NotificationService {
             Optional<Instant> due,
             boolean read,
             Map<String, DeliveryStatus> deliveries,
-            Map<String, String> texts) {
+            Map<String, String> texts,
+            Optional<NextAction> action) {
 
         /** Returns an id that is stable across nodes and attempts. It has letters, digits, hyphens and one dot. */
         public String id() {
             return caseNumber + "." + number;
+        }
+
+        /**
+         * Returns the texts of the case's process. If the action is a step of a called process, its texts are added.
+         *
+         * @param texts returns the texts for a definition id
+         */
+        public Map<String, String> modelTexts(Function<String, Map<String, String>> texts) {
+            Map<String, String> all = new HashMap<>();
+            action.ifPresent(step -> all.putAll(texts.apply(step.definitionId())));
+            all.putAll(texts.apply(definitionId));
+            return all;
         }
     }
 

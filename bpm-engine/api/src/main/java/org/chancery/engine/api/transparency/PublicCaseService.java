@@ -40,6 +40,10 @@ public interface PublicCaseService {
     @Permission(PUBLIC)
     CaseService.Summary track(@RouteByCase String caseNumber, String code);
 
+    /** Returns whether a case waits for its applicant to act. Takes the same code as {@link #track}, and fails alike. */
+    @Permission(PUBLIC)
+    boolean waitsForApplicant(@RouteByCase String caseNumber, String code);
+
     /**
      * Returns the latest published figures by service.
      *

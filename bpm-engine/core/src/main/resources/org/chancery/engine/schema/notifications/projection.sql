@@ -2,7 +2,7 @@
 
 create table CH_NOTIFICATION (
     CASE_NUMBER_ text, NUMBER_ integer, APPLICANT_ text, KIND_ text, STATUS_ text, AT_ integer, DUE_AT_ integer,
-    READ_AT_ integer, TEXT_ZH_ text, TEXT_EN_ text, primary key (CASE_NUMBER_, NUMBER_)
+    READ_AT_ integer, TEXT_ZH_ text, TEXT_EN_ text, ACTION_ text, primary key (CASE_NUMBER_, NUMBER_)
 ) without rowid, strict;
 create index CH_NOTIFICATION_APPLICANT on CH_NOTIFICATION (APPLICANT_, AT_);
 

@@ -12,7 +12,8 @@ create table CH_ARCHIVE (ID_ integer primary key, RECORDS_ integer) strict;
 create table CH_CASE (
     NUMBER_ text primary key, ROOT_ID_ text, SERVICE_ text, DEFINITION_ID_ text, TITLE_ text, APPLICANT_ text,
     ORG_ text, STATUS_ text, STARTED_AT_ integer, ENDED_AT_ integer, PROMISED_AT_ integer, STATUTORY_AT_ integer,
-    IDEMPOTENCY_KEY_ text, SUBMITTED_CONTENT_ text, CLOSED_LATE_AT_ integer, JURISDICTION_ text, FILED_BY_ text
+    IDEMPOTENCY_KEY_ text, SUBMITTED_CONTENT_ text, CLOSED_LATE_AT_ integer, JURISDICTION_ text, FILED_BY_ text,
+    CLOCK_STOPPED_AT_ integer
 ) strict;
 create index CH_CASE_ROOT on CH_CASE (ROOT_ID_);
 create index CH_CASE_IDEMPOTENCY on CH_CASE (IDEMPOTENCY_KEY_);

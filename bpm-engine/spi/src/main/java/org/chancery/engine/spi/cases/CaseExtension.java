@@ -35,15 +35,11 @@ public interface CaseExtension extends EngineModule {
     /** Called while a case starts. */
     default void onCaseStarted(String caseNumber, InstantSource clock) {}
 
-    /** Called when a case's status or deadlines may have changed, possibly several times in one transaction. */
+    /** Called when a case's status, deadlines or next actions may have changed, possibly several times in one transaction. */
     default void onCaseChanged(String caseNumber, InstantSource clock) {}
 
     /** Called while a case's root process instance ends, whether it completed or was cancelled. */
     default void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {}
-
-    /** Called when a task is assigned to a party. The case is locked. */
-    default void onPartyTask(
-            Connection connection, CaseEntity subject, String personId, Instant at, Optional<Instant> due) {}
 
     /** Called on the user's node after they have applied or joined as a party, also if it was a retry. Must not throw. */
     default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}

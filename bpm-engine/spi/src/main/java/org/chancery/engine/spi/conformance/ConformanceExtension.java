@@ -27,6 +27,11 @@ public interface ConformanceExtension {
         return Set.of();
     }
 
+    /** Returns the module's task templates that wait for a payment. The legal clock may pause while one is open. */
+    default Set<String> paymentTemplates() {
+        return Set.of();
+    }
+
     /**
      * Returns the module's case events on which third parties act once they are final. If an earlier step of the case is
      * unchecked, so is such an event, because a third party cannot tell which records belong to the case.

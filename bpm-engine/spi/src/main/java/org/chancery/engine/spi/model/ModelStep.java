@@ -15,6 +15,8 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param template the template handler that it calls; empty if there is none or it is misconfigured
  * @param lasting whether it may have an effect that outlasts the case, after which the applicant cannot withdraw
  * @param optional whether it is a task that the case offers, but does not wait for
+ * @param interrupting whether it is an event that cancels its activity or scope
+ * @param waitsFor {@code applicant} or the name of a party, if the step cannot end until that person acts
  */
 public record ModelStep(
         String id,
@@ -27,7 +29,9 @@ public record ModelStep(
         Optional<Duration> target,
         Optional<TemplateTask> template,
         boolean lasting,
-        boolean optional) {
+        boolean optional,
+        boolean interrupting,
+        Optional<String> waitsFor) {
 
     /** Classifies a step for the purpose of skipping it. */
     public enum Kind {

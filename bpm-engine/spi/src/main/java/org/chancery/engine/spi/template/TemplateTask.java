@@ -1,6 +1,7 @@
 package org.chancery.engine.spi.template;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.bundle.ServiceTaskHandler;
 import org.chancery.engine.spi.expression.StaticType;
@@ -54,6 +55,16 @@ public interface TemplateTask extends ServiceTaskHandler {
     /** Returns whether the task sends money out of the office, other than back to the account that paid it. */
     default boolean paysOut() {
         return false;
+    }
+
+    /** Returns whether the task waits for a payment by the applicant or by a party. */
+    default boolean collectsPayment() {
+        return false;
+    }
+
+    /** Returns the personal field whose data subject has to pay; empty for the applicant. */
+    default Optional<String> payerField() {
+        return Optional.empty();
     }
 
     /** Returns whether an operator may move a case past the task. */

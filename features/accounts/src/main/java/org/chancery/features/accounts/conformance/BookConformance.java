@@ -52,6 +52,11 @@ public final class BookConformance implements ConformanceExtension {
     }
 
     @Override
+    public Set<String> paymentTemplates() {
+        return Set.of("collectPayment");
+    }
+
+    @Override
     public Set<String> lastingTemplates() {
         return EVENTS.keySet().stream()
                 .filter(name -> !name.equals("reserveMoney") && !name.equals("voidReservation"))

@@ -128,11 +128,6 @@ class PaymentPanel extends Div implements ConsoleModule.CasePanel {
     }
 
     @Override
-    public boolean asksForAction() {
-        return shown.stream().anyMatch(payment -> payment.state() == PaymentService.State.REQUESTED);
-    }
-
-    @Override
     public ConsoleModule.Placement placement() {
         return ConsoleModule.Placement.ACTIONS;
     }

@@ -184,6 +184,16 @@ record MoneyTask(MoneyOperation operation, Map<Property, String> properties) imp
     }
 
     @Override
+    public boolean collectsPayment() {
+        return operation == MoneyOperation.COLLECT;
+    }
+
+    @Override
+    public Optional<String> payerField() {
+        return find(PAYER);
+    }
+
+    @Override
     public boolean throwsErrors() {
         return true;
     }

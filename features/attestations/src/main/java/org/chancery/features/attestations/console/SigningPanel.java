@@ -62,11 +62,6 @@ class SigningPanel extends Div implements ConsoleModule.CasePanel {
     }
 
     @Override
-    public boolean asksForAction() {
-        return shown.stream().anyMatch(Summary::canSign);
-    }
-
-    @Override
     public ConsoleModule.Placement placement() {
         return ConsoleModule.Placement.ACTIONS;
     }

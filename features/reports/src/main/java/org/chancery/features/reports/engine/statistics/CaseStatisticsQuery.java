@@ -22,6 +22,7 @@ record CaseStatisticsQuery(Connection connection, StatisticsScope scope) {
                 count(case when STANDING_ = 'at risk' then 1 end), count(case when STANDING_ = 'late' then 1 end),
                 count(case when STANDING_ = 'paused' then 1 end), count(case when STANDING_ = 'none' then 1 end)
             from (select SERVICE_, case
+                    when CLOCK_STOPPED_AT_ is not null then 'none'
                     when PROMISED_AT_ < PAUSED_AT_ then 'late'
                     when PAUSED_AT_ is not null then 'paused'
                     when PROMISED_AT_ is null then 'none'
@@ -35,8 +36,9 @@ record CaseStatisticsQuery(Connection connection, StatisticsScope scope) {
 
     /** The deadline is that of the case's last clock. A case is also late if an earlier clock closed late. */
     private static final String CLOSED = """
-            select SERVICE_, count(case when ENDED_AT_ <= PROMISED_AT_ and CLOSED_LATE_AT_ is null then 1 end),
-                count(case when ENDED_AT_ > PROMISED_AT_ or CLOSED_LATE_AT_ is not null then 1 end),
+            select SERVICE_,
+                count(case when coalesce(CLOCK_STOPPED_AT_, ENDED_AT_) <= PROMISED_AT_ and CLOSED_LATE_AT_ is null then 1 end),
+                count(case when coalesce(CLOCK_STOPPED_AT_, ENDED_AT_) > PROMISED_AT_ or CLOSED_LATE_AT_ is not null then 1 end),
                 count(*), %1$s, max(%2$s)
             from CH_CASE c where ENDED_AT_ >= ? and ENDED_AT_ < ?%3$s
             group by SERVICE_, %1$s""";

@@ -1,0 +1,75 @@
+package org.chancery.engine.workbench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.bundle.ServiceBundle;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.sandbox.SandboxEngine;
+import org.chancery.engine.scenario.ScenarioDriver;
+import org.chancery.engine.scenario.ScenarioEnvironment;
+import org.chancery.engine.scenario.ScenarioInterpreter;
+import org.chancery.engine.scenario.ScenarioScript;
+import org.chancery.processes.ShippedPacks;
+import org.chancery.processes.StandardFieldChecks;
+import org.chancery.processes.scenario.PackScenarioRunner;
+import org.chancery.rules.LegalClock;
+
+/** A sandbox with what one pack needs, for tests that look at the engine between the lines of a scenario. */
+final class PackSandbox implements AutoCloseable {
+    private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-11-23T01:00:00Z"), ZoneOffset.UTC);
+    private static final LegalClock LEGAL = LegalClock.china();
+
+    final SandboxEngine engine;
+    private final EngineConfig config;
+
+    PackSandbox(ModelFiles pack) {
+        List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
+        List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
+        others.addAll(PackScenarioRunner.requiredByFeatures());
+        config = new EngineConfig(
+                "check",
+                new EngineConfig.Database.Memory(),
+                CLOCK,
+                bundle,
+                StandardFieldChecks.all(CLOCK, LEGAL),
+                false);
+        engine = new SandboxEngine(config, SandboxEngineBootstrap::new, others);
+    }
+
+    /** Removes all cases, and deploys these files. */
+    ScenarioInterpreter reset(ModelFiles pack, Function<String, Actor> actors) {
+        engine.reset(pack);
+        ScenarioEnvironment environment = new ScenarioEnvironment(
+                engine.services().services(),
+                engine.processEngine(),
+                engine.ledger(),
+                config.businessCalendar(),
+                engine.clock(),
+                engine.clock()::set,
+                engine.services().backgroundTasks(),
+                Runnable::run,
+                actors);
+        return new ScenarioInterpreter(
+                new ScenarioDriver(environment),
+                pack.manifest().orElseThrow().process(),
+                ScenarioScript.findSharedDefaults(pack.filterBySuffix(ModelFiles.SCENARIO)));
+    }
+
+    /** Runs lines that must pass. */
+    static void play(ScenarioInterpreter interpreter, String lines) {
+        assertThat(interpreter.run(new ScenarioScript(lines))).as(lines).isEmpty();
+    }
+
+    @Override
+    public void close() {
+        engine.close();
+    }
+}

@@ -1,0 +1,48 @@
+package org.chancery.console.cases;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import java.util.List;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.NextActionFormatter;
+import org.chancery.console.shell.Widgets;
+import org.chancery.engine.api.cases.NextAction;
+
+/** Says what the user has to do in a case, by when, and what happens otherwise. Hidden if there is nothing. */
+public class NextActionPanel extends Section {
+    private final transient MessageBundles messages;
+    private final transient ModelTextCache texts;
+    private final transient DateTimeFormats time;
+
+    public NextActionPanel(MessageBundles messages, ModelTextCache texts, DateTimeFormats time) {
+        this.messages = messages;
+        this.texts = texts;
+        this.time = time;
+        addClassNames("case-needed", "next-actions");
+    }
+
+    public void show(List<NextAction> actions) {
+        removeAll();
+        setVisible(!actions.isEmpty());
+        add(new H2(getTranslation("nav.asked")));
+        for (NextAction action : actions) {
+            NextActionFormatter formatter =
+                    new NextActionFormatter(messages, time, texts.get(action.definitionId(), getLocale()), getLocale());
+            String name = formatter.name(action);
+            add(
+                    action.kind() == NextAction.Kind.TASK
+                            ? new Paragraph(Widgets.styled(
+                                    new Anchor("inbox?task=" + action.id(), getTranslation("case.todo", name)),
+                                    "action",
+                                    "primary"))
+                            : Widgets.styled(new Paragraph(name), "lead"));
+            if (action.due().isPresent()) {
+                add(new Paragraph(String.join(" ", formatter.deadline(action))));
+            }
+        }
+    }
+}
