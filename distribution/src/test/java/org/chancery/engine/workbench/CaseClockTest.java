@@ -87,13 +87,8 @@ class CaseClockTest {
                 "permit.bpmn", BPMN,
                 "permit_en.properties", "title=Permit",
                 "permit_zh_CN.properties", "title=许可",
-                "apply.form", form("apply", "plan"),
-                "decide.form", form("decide", "verdict")));
-    }
-
-    private static String form(String id, String field) {
-        return """
-                {"id":"%s","components":[{"type":"textfield","key":"%s","properties":{"privacy":"public"}}]}""".formatted(id, field);
+                "apply.form", PackSandbox.form("apply", "plan"),
+                "decide.form", PackSandbox.form("decide", "verdict")));
     }
 
     private void apply(int format, String lines) {
@@ -129,18 +124,8 @@ class CaseClockTest {
                 .toList();
     }
 
-    /** Returns the deviations that a witness finds if the leader has changed each record like this. */
     private List<String> deviationsIf(UnaryOperator<String> forgery) {
-        LedgerConformance witness = new LedgerConformance(engine.models()::findByHash);
-        return LongStream.range(0, engine.ledger().head().size())
-                .mapToObj(leaf -> witness.read(
-                        leaf,
-                        forgery.apply(new String(engine.ledger().record(leaf), StandardCharsets.UTF_8))
-                                .getBytes(StandardCharsets.UTF_8)))
-                .flatMap(List::stream)
-                .filter(finding -> finding.kind() == CheckerFinding.Kind.DEVIATION)
-                .map(CheckerFinding::code)
-                .toList();
+        return PackSandbox.findDeviations(engine, forgery);
     }
 
     @Test

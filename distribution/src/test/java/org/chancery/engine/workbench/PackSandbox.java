@@ -2,21 +2,26 @@ package org.chancery.engine.workbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.engine.scenario.ScenarioDriver;
 import org.chancery.engine.scenario.ScenarioEnvironment;
 import org.chancery.engine.scenario.ScenarioInterpreter;
 import org.chancery.engine.scenario.ScenarioScript;
+import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.processes.scenario.PackScenarioRunner;
@@ -63,9 +68,30 @@ final class PackSandbox implements AutoCloseable {
                 ScenarioScript.findSharedDefaults(pack.filterBySuffix(ModelFiles.SCENARIO)));
     }
 
+    /** Returns a form with one public text field. */
+    static String form(String id, String field) {
+        return """
+                {"id":"%s","components":[{"type":"textfield","key":"%s","properties":{"privacy":"public"}}]}""".formatted(id, field);
+    }
+
     /** Runs lines that must pass. */
     static void play(ScenarioInterpreter interpreter, String lines) {
         assertThat(interpreter.run(new ScenarioScript(lines))).as(lines).isEmpty();
+    }
+
+    /** Returns the codes of the deviations that a witness finds if the leader has changed each record like this. */
+    static List<String> findDeviations(ScenarioEnvironment engine, UnaryOperator<String> forgery) {
+        LedgerConformance witness = new LedgerConformance(engine.models()::findByHash);
+        return LongStream.range(0, engine.ledger().head().size())
+                .mapToObj(leaf -> witness.read(
+                        leaf,
+                        forgery.apply(new String(engine.ledger().record(leaf), StandardCharsets.UTF_8))
+                                .getBytes(StandardCharsets.UTF_8)))
+                .flatMap(List::stream)
+                .filter(finding -> finding.kind() == CheckerFinding.Kind.DEVIATION
+                        || finding.kind() == CheckerFinding.Kind.NOT_JUDGED)
+                .map(CheckerFinding::code)
+                .toList();
     }
 
     @Override

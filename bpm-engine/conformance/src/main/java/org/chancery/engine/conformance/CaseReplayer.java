@@ -49,6 +49,7 @@ final class CaseReplayer {
     private final ErasureChecker erasures;
     private final SlaConformanceChecker slaClock;
     private final WithdrawalChecker withdrawals;
+    private final StandardActionChecker actions;
     private RecordCheckState recordState = new RecordCheckState();
     private VariableChecker variables;
     private long firstLeaf = -1;
@@ -68,7 +69,8 @@ final class CaseReplayer {
         timers = new EventTimingChecker(state, feel, findings);
         assignments = new TaskAuthorizationChecker(state, findings);
         erasures = new ErasureChecker(state, findings);
-        slaClock = new SlaConformanceChecker(state, findings);
+        actions = new StandardActionChecker(state, findings);
+        slaClock = new SlaConformanceChecker(state, actions, findings);
         withdrawals = new WithdrawalChecker(state, findings);
         variables = new VariableChecker(state, recordState, feel, findings);
     }
@@ -185,6 +187,14 @@ final class CaseReplayer {
             case "message-received" -> checkOpening(step);
             case "party-joined" -> assignments.checkJoin(step);
             case "filed-on-behalf" -> assignments.checkFiling(step, step.leaf() == firstLeaf);
+            case "request-opened" -> actions.checkRequest(step);
+            case "request-closed" -> actions.checkAnswer(step);
+            case "message-posted" -> actions.checkMessage(step);
+            case "sent-back" ->
+                actions.checkSendBack(step, withdrawals.isDecided()).ifPresent(move -> {
+                    recordState.interventions.add(move);
+                    recordState.cancellationCauses.add(move::cancels);
+                });
             case "status" -> withdrawals.onStatus(step);
             case "application-withdrawn" -> {
                 withdrawals.check(step);
@@ -264,6 +274,7 @@ final class CaseReplayer {
 
     private void open(RecordStep step, ReplayedActivity activity) {
         state.open(activity);
+        actions.onStarted(activity);
         if (activity.scope.multiInstanceBody && !activity.node.forCompensation() && !state.isCompensating()) {
             instances().setLoopVariables(step, activity);
         }
@@ -481,6 +492,7 @@ final class CaseReplayer {
         new ActivityEndChecker(state, recordState, timers, assignments, instances(), findings).check(step, activity);
         state.end(activity);
         withdrawals.onCompleted(activity);
+        actions.checkCompletion(step, activity);
         variables.onActivityEnded(activity);
         new OutgoingFlowTracker(state, recordState, feel, findings).onActivityEnded(step, activity);
     }

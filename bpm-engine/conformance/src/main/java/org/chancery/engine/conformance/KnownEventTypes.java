@@ -22,7 +22,7 @@ public final class KnownEventTypes {
             release-approved release-in-force release-returned release-revoked release-failed release-withdrawn
             release-rule-applied enrolled placed department-saved department-removed position-saved position-removed
             substitution-set substitution-ended logins account-changed passkey-added passkey-removed delays-notified
-            access-logs-expired reminders-due
+            access-logs-expired reminders-due request-opened request-closed sent-back message-posted
             cases-archived notifications-read notifications-taken notifications-settled contact-offered contact-code-missed
             contact-set contact-removed ledger-added anchored adopted reserved message-sent message-received
             message-refused message-delivered message-returned nodes-proposed nodes-declined nodes-confirmed key-added

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -250,7 +251,12 @@ public final class ProcessModelParser {
                 persons,
                 separate,
                 findProperty(element, "party"),
-                requiredOfParticipant || !findProperty(element, "waitsFor").isEmpty());
+                requiredOfParticipant || !findProperty(element, "waitsFor").isEmpty(),
+                Stream.iterate(element, Objects::nonNull, DomElement::getParentElement)
+                        .map(owner -> findProperty(owner, "standardActions"))
+                        .filter(value -> !value.isEmpty())
+                        .findFirst()
+                        .orElse(""));
     }
 
     private static String findProperty(DomElement element, String name) {

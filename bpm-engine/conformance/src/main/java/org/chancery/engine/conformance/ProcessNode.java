@@ -120,10 +120,17 @@ public record ProcessNode(
      *     applies to external tasks
      * @param party the name of the party that performs it; empty if none
      * @param awaitsParticipant whether the step cannot end until the applicant or a party acts
+     * @param standardActions the value of that property on the task or its process; empty if all are allowed
      */
     record Assignment(
-            Set<String> groups, String assignee, boolean hasCandidateUsers, Set<String> separateFrom, String party, boolean awaitsParticipant) {
-        static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "", false);
+            Set<String> groups, String assignee, boolean hasCandidateUsers, Set<String> separateFrom, String party, boolean awaitsParticipant, String standardActions) {
+        static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "", false, "");
+
+        /** @param action its name in the property {@code standardActions} */
+        boolean allows(String action) {
+            return !groups.isEmpty()
+                    && (standardActions.isEmpty() || List.of(standardActions.split("[,\\s]+")).contains(action));
+        }
     }
 
     /** The decision that a business rule task calls, its result variable and its {@code mapDecisionResult}. */

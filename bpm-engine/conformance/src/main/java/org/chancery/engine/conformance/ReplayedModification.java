@@ -27,6 +27,13 @@ final class ReplayedModification implements ManualIntervention {
         step.texts("on").forEach(id -> instructions.add(new StartInstruction(Position.ON, id, process.model)));
     }
 
+    /** Creates the move of a task that sends its case back within its scope. */
+    ReplayedModification(ReplayScope scope, String task, String target) {
+        this.process = scope;
+        this.cancelled = Set.of(task);
+        instructions.add(new StartInstruction(Position.BEFORE, target, scope.model));
+    }
+
     private static List<String> elements(RecordStep step, String member) {
         return step.texts(member).stream().map(RecordStep::stripBodySuffix).toList();
     }

@@ -18,13 +18,15 @@ final class SlaConformanceChecker {
 
     private final SlaClockVerifier verifier = new SlaClockVerifier();
     private final ReplayedCaseState state;
+    private final StandardActionChecker actions;
     private final FindingCollector findings;
 
     /** The latest end of a pause that the case itself has started. */
     private Optional<Instant> automaticPauseEnd = Optional.empty();
 
 
-    SlaConformanceChecker(ReplayedCaseState state, FindingCollector findings) {
+    SlaConformanceChecker(ReplayedCaseState state, StandardActionChecker actions, FindingCollector findings) {
+        this.actions = actions;
         this.state = state;
         this.findings = findings;
     }
@@ -82,7 +84,8 @@ final class SlaConformanceChecker {
     void endOfRecord(Optional<RecordStep> last) {
         last.filter(step -> !state.ended
                         && automaticPauseEnd.filter(step.recorded()::isBefore).isPresent()
-                        && !isWaitingForParticipant())
+                        && !isWaitingForParticipant()
+&& !actions.mayPauseClock(step.recorded()))
                 .ifPresent(step -> {
                     findings.addDeviation(step, "", "clock-not-waiting", Map.of());
                     automaticPauseEnd = Optional.empty(); // one finding is enough

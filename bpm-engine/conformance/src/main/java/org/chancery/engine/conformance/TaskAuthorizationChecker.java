@@ -138,7 +138,7 @@ final class TaskAuthorizationChecker {
     }
 
     /** A group matches if it is the organisation's code, or starts with that code and a hyphen. */
-    private static boolean belongsToGroup(StepActor actor, String group) {
+    static boolean belongsToGroup(StepActor actor, String group) {
         return group.equals(actor.organisation()) || group.startsWith(actor.organisation() + "-");
     }
 

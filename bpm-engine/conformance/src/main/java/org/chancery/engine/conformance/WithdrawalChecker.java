@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class WithdrawalChecker {
 
     private static final Set<String> UNDECIDED = Set.of("OPEN", "SUPPLEMENT_ASKED");
-    private static final Set<String> LASTING = Stream.concat(
+    static final Set<String> LASTING = Stream.concat(
                     Stream.of("issue", "openCase", "sendMessage"),
                     ModuleCheckerRunner.EXTENSIONS.stream().flatMap(module -> module.lastingTemplates().stream()))
             .collect(Collectors.toUnmodifiableSet());

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.AlreadyDone;
@@ -47,9 +48,9 @@ record CaseDocumentStore(
     List<Document> list(
             Connection connection, CaseViewer viewer, DataSubjectResolver parties, DisclosureGate.Session session) {
         List<DocumentRow> rows = DocumentRow.findByCase(connection, viewer.caseNumber());
-        boolean canInspect = !rows.isEmpty() && accessPolicy.allows(viewer);
+        Predicate<DocumentRow> canInspect = rows.isEmpty() ? row -> false : accessPolicy.allowed(connection, viewer);
         return rows.stream()
-                .map(row -> filter(toDocument(viewer, canInspect, parties, row), viewer, row, session, Channel.CASE))
+                .map(row -> filter(toDocument(viewer, canInspect.test(row), parties, row), viewer, row, session, Channel.CASE))
                 .toList();
     }
 
@@ -179,7 +180,7 @@ record CaseDocumentStore(
             return new Found(
                     row.address(),
                     filter(
-                            toDocument(viewer, accessPolicy.allows(viewer), parties, row),
+                            toDocument(viewer, accessPolicy.allowed(connection, viewer).test(row), parties, row),
                             viewer,
                             row,
                             session,

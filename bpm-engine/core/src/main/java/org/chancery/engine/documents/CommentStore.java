@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
@@ -41,11 +42,49 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
         return Jdbc.query(
                 connection,
                 WITH_MENTION + " where c.CASE_NUMBER_ = ? and (c.ORG_ = ? or m.PERSON_ID_ is not null)"
-                        + " order by c.AT_, c.ID_",
+                        + " and c.SHARED_ is null order by c.AT_, c.ID_",
                 this::mapComment,
                 staff.actor().personId(),
                 staff.caseNumber(),
                 staff.actor().organisation());
+    }
+
+    /** Returns the messages of the applicant, or those of the viewer's organisation and those to no particular one. */
+    List<Comment> listShared(Connection connection, CaseViewer viewer) {
+        return Jdbc.query(
+                        connection,
+                        WITH_MENTION + " where c.CASE_NUMBER_ = ? and c.SHARED_ = 1 order by c.AT_, c.ID_",
+                        this::mapComment,
+                        viewer.actor().personId(),
+                        viewer.caseNumber())
+                .stream()
+                .filter(message -> viewer.isApplicant()
+                        || viewer.staff()
+                                && List.of("", viewer.actor().organisation()).contains(message.organisation()))
+                .map(message -> forViewer(message, viewer))
+                .toList();
+    }
+
+    /** The caller checks that the viewer may read it. */
+    Comment get(Connection connection, CaseViewer viewer, String id) {
+        String sql = WITH_MENTION + " where c.CASE_NUMBER_ = ? and c.ID_ = ?";
+        return forViewer(
+                Jdbc.query(connection, sql, this::mapComment, viewer.actor().personId(), viewer.caseNumber(), id)
+                        .getFirst(),
+                viewer);
+    }
+
+    /** Hides from the applicant which member of staff has written. The applicant's messages are by no office. */
+    private static Comment forViewer(Comment comment, CaseViewer viewer) {
+        boolean byApplicant = comment.by().equals(viewer.file().applicant());
+        return new Comment(
+                comment.id(),
+                comment.state(),
+                comment.text(),
+                viewer.staff() || byApplicant ? comment.by() : "",
+                byApplicant ? "" : comment.organisation(),
+                comment.at(),
+                comment.unread());
     }
 
     private Comment mapComment(ResultSet row) throws SQLException {
@@ -66,49 +105,97 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                 row.getInt("UNREAD_") == 1);
     }
 
-    String add(Actor actor, String number, String text, List<Actor> mentioned, Set<String> about) {
-        if (text.isBlank() || text.length() > DocumentService.MAX_COMMENT_LENGTH) {
-            throw new NotPermitted("document.comment-length", Map.of("most", DocumentService.MAX_COMMENT_LENGTH));
+    /** A text that is ready to be stored by the command whose id it has. */
+    record EncryptedText(UUID commandId, byte[] ciphertext) {
+        String id() {
+            return RecordId.format(commandId);
         }
+    }
+
+    String add(Actor actor, String number, String text, List<Actor> mentioned, Set<String> about) {
         if (mentioned.size() > MAX_MENTIONS) {
             throw new NotPermitted("document.too-many-mentioned", Map.of("most", MAX_MENTIONS));
         }
-        UUID commandId = CommandIdContext.nextOrRandom();
-        String id = RecordId.format(commandId);
-        Set<String> persons = context.transactions().run(connection -> {
-            CaseViewer author = context.requireViewer(connection, actor, number).requireStaff();
-            return context.parties(connection, author).subjectsForText(about, text);
-        });
-        byte[] ciphertext = context.requireJointKey(persons)
-                .encrypt(encryptionContext(number, id), text.strip().getBytes(StandardCharsets.UTF_8));
-        context.runAs(actor, commandId, connection -> {
+        EncryptedText encrypted = encrypt(actor, number, text, about, CaseViewer::requireStaff);
+        context.runAs(actor, encrypted.commandId(), connection -> {
             CaseViewer author = context.lockCase(connection, actor, number).requireStaff();
             Set<String> colleagues = validateMentions(connection, author.file(), mentioned);
-            checkQuota(connection, author);
-            Instant now = context.clock().instant();
-            Jdbc.update(
-                    connection,
-                    "insert into CH_COMMENT (CASE_NUMBER_, ID_, CIPHERTEXT_, BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?)",
-                    number,
-                    id,
-                    ciphertext,
-                    actor.personId(),
-                    actor.organisation(),
-                    now);
-            for (String person : colleagues) {
-                Jdbc.update(
-                        connection,
-                        "insert into CH_MENTION (CASE_NUMBER_, COMMENT_ID_, PERSON_ID_, AT_, UNREAD_)"
-                                + " values (?, ?, ?, ?, ?)",
-                        number,
-                        id,
-                        person,
-                        now,
-                        1);
-            }
+            insert(connection, author, encrypted, actor.organisation(), colleagues);
             context.recordWithoutCase(connection, "commented");
         });
-        return id;
+        return encrypted.id();
+    }
+
+    /**
+     * Call outside a transaction, because it may have to create keys.
+     *
+     * @param check throws unless the user may write
+     */
+    EncryptedText encrypt(Actor actor, String number, String text, Set<String> about, UnaryOperator<CaseViewer> check) {
+        if (text.isBlank() || text.length() > DocumentService.MAX_COMMENT_LENGTH) {
+            throw new NotPermitted("document.comment-length", Map.of("most", DocumentService.MAX_COMMENT_LENGTH));
+        }
+        UUID commandId = CommandIdContext.nextOrRandom();
+        Set<String> persons = context.transactions().run(connection -> {
+            CaseViewer author = check.apply(context.requireViewer(connection, actor, number));
+            return context.parties(connection, author).subjectsForText(about, text);
+        });
+        String associated = encryptionContext(number, RecordId.format(commandId));
+        return new EncryptedText(
+                commandId,
+                context.requireJointKey(persons).encrypt(associated, text.strip().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** @param organisation whose staff may read it */
+    void insert(Connection connection, CaseViewer author, EncryptedText text, String organisation, Set<String> mentioned) {
+        checkQuota(connection, author);
+        Instant now = context.clock().instant();
+        Jdbc.update(
+                connection,
+                "insert into CH_COMMENT (CASE_NUMBER_, ID_, CIPHERTEXT_, BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?)",
+                author.caseNumber(),
+                text.id(),
+                text.ciphertext(),
+                author.actor().personId(),
+                organisation,
+                now);
+        for (String person : mentioned) {
+            Jdbc.update(
+                    connection,
+                    "insert into CH_MENTION (CASE_NUMBER_, COMMENT_ID_, PERSON_ID_, AT_, UNREAD_) values (?, ?, ?, ?, ?)",
+                    author.caseNumber(),
+                    text.id(),
+                    person,
+                    now,
+                    1);
+        }
+    }
+
+    /** Like {@link #insert}, for a message that the applicant can read too. */
+    void insertShared(
+            Connection connection, CaseViewer author, EncryptedText text, String organisation, Set<String> mentioned) {
+        insert(connection, author, text, organisation, mentioned);
+        String sql = "update CH_COMMENT set SHARED_ = ? where CASE_NUMBER_ = ? and ID_ = ?";
+        Jdbc.update(connection, sql, 1, author.caseNumber(), text.id());
+    }
+
+    record Author(String organisation, String personId) {}
+
+    Author getAuthor(Connection connection, String number, String id) {
+        String sql = "select ORG_, BY_ from CH_COMMENT where CASE_NUMBER_ = ? and ID_ = ?";
+        return Jdbc.query(connection, sql, row -> new Author(row.getString(1), row.getString(2)), number, id)
+                .getFirst();
+    }
+
+    /** Returns the member of staff who last wrote to the applicant. */
+    Optional<Author> findLastCorrespondent(Connection connection, CaseEntity file) {
+        return Jdbc.first(
+                connection,
+                "select ORG_, BY_ from CH_COMMENT where CASE_NUMBER_ = ? and SHARED_ = 1 and BY_ <> ?"
+                        + " order by AT_ desc, ID_ desc",
+                row -> new Author(row.getString(1), row.getString(2)),
+                file.number(),
+                file.applicant());
     }
 
     private void checkQuota(Connection connection, CaseViewer author) {

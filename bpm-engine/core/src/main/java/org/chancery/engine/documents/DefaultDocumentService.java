@@ -10,6 +10,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.document.DocumentPolicy;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.deployment.DefaultModelService;
 import org.chancery.engine.gate.PrivatePart;
@@ -65,6 +66,12 @@ public final class DefaultDocumentService implements DocumentService {
     /** Returns a service for application drafts, which count against the same quota as those of tasks. */
     public DefaultApplicationDraftService applicationDrafts() {
         return new DefaultApplicationDraftService(context, drafts.rateLimiter());
+    }
+
+    /** Returns a service for the standard actions, whose texts count against the same quota as comments. */
+    public DefaultStandardActionService standardActions(
+            DefaultUserTaskService tasks, Optional<BusinessCalendar> calendar) {
+        return new DefaultStandardActionService(context, comments, tasks, calendar);
     }
 
     @Override

@@ -1,11 +1,16 @@
 package org.chancery.engine.documents;
 
+import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.persistence.TaskRequestRepository;
+import org.chancery.engine.persistence.TaskRequestRepository.TaskRequest;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
 
@@ -15,10 +20,20 @@ import org.chancery.engine.spi.model.ProcessMetadata;
  */
 record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files) {
 
-    boolean allows(CaseViewer viewer) {
-        return viewer.staff()
-                && tasks.inbox(viewer.actor(), viewer.caseNumber()).stream()
-                        .anyMatch(task -> grantsAccess(task, viewer.file().definitionId()));
+    /** Returns which documents the viewer may open. Any task may open those that answer one of its requests. */
+    Predicate<DocumentRow> allowed(Connection connection, CaseViewer viewer) {
+        List<UserTaskService.Task> open = viewer.staff() ? tasks.inbox(viewer.actor(), viewer.caseNumber()) : List.of();
+        if (open.stream().anyMatch(task -> grantsAccess(task, viewer.file().definitionId()))) {
+            return row -> true;
+        }
+        List<TaskRequest> requests = open.stream()
+                .flatMap(task -> new TaskRequestRepository(connection).findByTask(task.id()).stream())
+                .toList();
+        return row -> requests.stream()
+                .anyMatch(request -> request.kind() == StandardActionService.Kind.APPLICANT
+                        && request.to().equals(row.by())
+                        && !row.at().isBefore(request.at())
+                        && !row.at().isAfter(request.closedAt().or(request::due).orElseThrow()));
     }
 
     private boolean grantsAccess(UserTaskService.Task task, String caseDefinitionId) {

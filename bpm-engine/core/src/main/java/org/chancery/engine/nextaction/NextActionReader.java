@@ -19,7 +19,10 @@ import org.chancery.engine.api.cases.NextAction.Consequence;
 import org.chancery.engine.api.cases.NextAction.Kind;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.persistence.PartyRepository;
+import org.chancery.engine.persistence.TaskRequestRepository;
+import org.chancery.engine.persistence.TaskRequestRepository.TaskRequest;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.model.ProcessMetadata;
@@ -61,8 +64,14 @@ public record NextActionReader(Connection connection, DeploymentResourceCache fi
     /** Returns the actions by person id, each person's most urgent first. */
     public Map<String, List<NextAction>> findAll(CaseEntity file) {
         Map<String, List<NextAction>> actions = new TreeMap<>();
-        List<OpenStep> awaited = file.endedAt().isPresent() || file.isExOfficio() ? List.of() : findAwaitedSteps(file);
-        if (awaited.isEmpty()) {
+        List<OpenStep> steps = file.endedAt().isPresent() || file.isExOfficio() ? List.of() : findOpenSteps(file);
+        List<OpenStep> awaited = steps.stream().filter(open -> stepOf(open).waitsFor().isPresent()).toList();
+        List<TaskRequest> requests = steps.isEmpty()
+                ? List.of()
+                : new TaskRequestRepository(connection).findByCase(file.number()).stream()
+                        .filter(request -> request.awaitsApplicant(EngineTransaction.now()))
+                        .toList();
+        if (awaited.isEmpty() && requests.isEmpty()) {
             return actions;
         }
         Map<String, String> people = new HashMap<>(new PartyRepository(connection).findJoined(file.number()));
@@ -73,25 +82,28 @@ public record NextActionReader(Connection connection, DeploymentResourceCache fi
             actions.computeIfAbsent(people.getOrDefault(participant, file.applicant()), any -> new ArrayList<>())
                     .add(toAction(file, open, scopes, Optional.of(participant).filter(p -> !people.containsKey(p))));
         }
+        for (TaskRequest request : requests) {
+            steps.stream()
+                    .filter(task -> task.id().equals(request.taskId()))
+                    .forEach(task -> actions.computeIfAbsent(file.applicant(), any -> new ArrayList<>())
+                            .add(toAction(file, request, task, scopes)));
+        }
         actions.values().forEach(list -> list.sort(NextAction.MOST_URGENT_FIRST));
         return actions;
     }
 
-    private List<OpenStep> findAwaitedSteps(CaseEntity file) {
+    private List<OpenStep> findOpenSteps(CaseEntity file) {
         return Jdbc.query(
-                        connection,
-                        OPEN_STEPS,
-                        row -> new OpenStep(
-                                row.getString(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getString(4),
-                                Optional.ofNullable(row.getTimestamp(5)).map(Timestamp::toInstant)),
-                        file.rootId(),
-                        file.rootId())
-                .stream()
-                .filter(open -> stepOf(open).waitsFor().isPresent())
-                .toList();
+                connection,
+                OPEN_STEPS,
+                row -> new OpenStep(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getString(4),
+                        Optional.ofNullable(row.getTimestamp(5)).map(Timestamp::toInstant)),
+                file.rootId(),
+                file.rootId());
     }
 
     private ModelStep stepOf(OpenStep open) {
@@ -124,6 +136,22 @@ public record NextActionReader(Connection connection, DeploymentResourceCache fi
                 timer.map(ending -> consequenceOf(file, ending)).orElse(Consequence.WAITS));
     }
 
+    /** A request ends early if a timer ends its task. */
+    private NextAction toAction(CaseEntity file, TaskRequest request, OpenStep task, Map<String, List<Scope>> scopes) {
+        Instant due = request.due().orElseThrow();
+        Optional<Timer> earlier = findInterruptingTimers(task, scopes).stream()
+                .filter(timer -> timer.due().isBefore(due))
+                .min(Comparator.comparing(Timer::due));
+        return new NextAction(
+                request.id(),
+                Kind.REQUEST,
+                task.definitionId(),
+                task.element(),
+                stepOf(task).name(),
+                Optional.of(earlier.map(Timer::due).orElse(due)),
+                earlier.map(timer -> consequenceOf(file, timer)).orElse(Consequence.CONTINUES));
+    }
+
     private Kind kindOf(OpenStep open) {
         if (stepOf(open).template().filter(TemplateTask::collectsPayment).isPresent()) {
             return Kind.PAYMENT;
@@ -147,14 +175,7 @@ public record NextActionReader(Connection connection, DeploymentResourceCache fi
      * precedence, unless the task has a timer of its own.
      */
     private Optional<Timer> findEndingTimer(OpenStep open, Map<String, List<Scope>> scopes) {
-        List<Timer> timers = Stream.iterate(
-                        Optional.ofNullable(scopes.get(open.executionId())),
-                        Optional::isPresent,
-                        rows -> rows.orElseThrow().getFirst().parentId().map(scopes::get))
-                .flatMap(rows -> rows.orElseThrow().stream())
-                .flatMap(scope -> scope.timer().stream())
-                .filter(timer -> eventOf(timer).interrupting())
-                .toList();
+        List<Timer> timers = findInterruptingTimers(open, scopes);
         boolean hasOwn = timers.stream()
                 .anyMatch(timer -> timer.definitionId().equals(open.definitionId())
                         && eventOf(timer).reference().equals(open.element()));
@@ -162,6 +183,17 @@ public record NextActionReader(Connection connection, DeploymentResourceCache fi
                 .min(Comparator.comparing(Timer::due))
                 .filter(first ->
                         hasOwn || open.due().filter(first.due()::isAfter).isEmpty());
+    }
+
+    private List<Timer> findInterruptingTimers(OpenStep open, Map<String, List<Scope>> scopes) {
+        return Stream.iterate(
+                        Optional.ofNullable(scopes.get(open.executionId())),
+                        Optional::isPresent,
+                        rows -> rows.orElseThrow().getFirst().parentId().map(scopes::get))
+                .flatMap(rows -> rows.orElseThrow().stream())
+                .flatMap(scope -> scope.timer().stream())
+                .filter(timer -> eventOf(timer).interrupting())
+                .toList();
     }
 
     private ModelStep eventOf(Timer timer) {

@@ -39,6 +39,7 @@ import org.chancery.engine.api.node.EngineServices;
 import org.chancery.engine.api.node.SideLedgerAdminService;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.api.transparency.PublicCaseService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
@@ -470,6 +471,7 @@ public final class EngineBootstrap {
         c.services().register(OrganisationService.class, organisation);
         c.services().register(InboxService.class, inboxes, CrossShardInboxService.class);
         c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
+        c.services().register(StandardActionService.class, documents.standardActions(c.tasks(), config.businessCalendar()));
         var applicationDrafts = documents.applicationDrafts();
         c.services().register(ApplicationDraftService.class, applicationDrafts);
         c.leaderTasks().add(applicationDrafts::eraseExpired);

@@ -11,13 +11,16 @@ import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.module.EngineComponents;
+import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.CaseTable;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateExtension;
+import org.chancery.engine.task.TaskAuthorizationSession;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +70,16 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
     @Override
     public void onCaseChanged(String caseNumber, InstantSource clock) {
         new CaseNotificationListener(caseNumber, false).register();
+    }
+
+    @Override
+    public void onMessageToApplicant(String caseNumber) {
+        new CaseNotifier(
+                        CommandTransactionRunner.connection(),
+                        TaskAuthorizationSession.files(),
+                        caseNumber,
+                        EngineTransaction.now())
+                .notifyApplicant(NotificationService.Kind.MESSAGE);
     }
 
     /** Copies the applicant's addresses to the new case's shard if it has none. */

@@ -5,11 +5,15 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TaskRequestRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.operaton.bpm.engine.delegate.DelegateExecution;
+import org.operaton.bpm.engine.delegate.DelegateTask;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
+import org.operaton.bpm.engine.delegate.TaskListener;
 import org.operaton.bpm.engine.impl.bpmn.behavior.ExternalTaskActivityBehavior;
+import org.operaton.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParseListener;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
@@ -28,6 +32,13 @@ public record AwaitedStepListener(EngineConfig config, Supplier<DeploymentResour
 
     @Override
     public void parseUserTask(Element task, ScopeImpl scope, ActivityImpl activity) {
+        listenTo(activity);
+        ((UserTaskActivityBehavior) activity.getActivityBehavior())
+                .getTaskDefinition()
+                .addBuiltInTaskListener(TaskListener.EVENTNAME_DELETE, this::onTaskCancelled);
+    }
+
+    private void listenTo(ActivityImpl activity) {
         activity.addBuiltInListener(
                 ExecutionListener.EVENTNAME_START, (ExecutionListener) execution -> onStep(execution, activity, true));
         activity.addBuiltInListener(
@@ -37,7 +48,7 @@ public record AwaitedStepListener(EngineConfig config, Supplier<DeploymentResour
     @Override
     public void parseServiceTask(Element task, ScopeImpl scope, ActivityImpl activity) {
         if (activity.getActivityBehavior() instanceof ExternalTaskActivityBehavior) {
-            parseUserTask(task, scope, activity);
+            listenTo(activity);
         }
     }
 
@@ -48,9 +59,21 @@ public record AwaitedStepListener(EngineConfig config, Supplier<DeploymentResour
 
     private void onStep(DelegateExecution execution, ActivityImpl activity, boolean started) {
         String definitionId = activity.getProcessDefinition().getId();
-        if (files.get().process(definitionId).steps().get(activity.getId()).waitsFor().isEmpty()) {
-            return;
+        if (files.get().process(definitionId).steps().get(activity.getId()).waitsFor().isPresent()) {
+            announce(execution, started);
         }
+    }
+
+    /** A request to the applicant ends with its task. */
+    private void onTaskCancelled(DelegateTask task) {
+        if (new TaskRequestRepository(CommandTransactionRunner.connection())
+                .findByTask(task.getId()).stream()
+                        .anyMatch(request -> request.awaitsApplicant(config.clock().instant()))) {
+            announce(task.getExecution(), false);
+        }
+    }
+
+    private void announce(DelegateExecution execution, boolean started) {
         new CaseRepository(CommandTransactionRunner.connection())
                 .findByRoot(((ExecutionEntity) execution).getRootProcessInstanceId())
                 .ifPresent(file -> {

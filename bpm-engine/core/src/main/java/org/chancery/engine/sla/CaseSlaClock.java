@@ -109,21 +109,25 @@ public final class CaseSlaClock {
         }
     }
 
-    /** Pauses the clock because the office now waits for the applicant or a party, if the service allows that. */
-    void pauseForApplicant(Optional<BusinessCalendar> businessCalendar) {
+    /**
+     * Pauses the clock because the office now waits for the applicant or a party, if the service allows that.
+     *
+     * @return the latest end of the new pause
+     */
+    public Optional<Instant> pauseForApplicant(Optional<BusinessCalendar> businessCalendar) {
         boolean allowed = isRunning()
                 && !now.isAfter(stored.orElseThrow().dates().statutory())
                 && stored.flatMap(StoredClock::history)
                         .filter(history -> history.policy().grounds().containsKey(PauseReason.SUPPLEMENT))
                         .filter(history -> !history.isPaused(now) && history.pauses().size() < MAX_AUTOMATIC_PAUSES)
                         .isPresent();
-        if (allowed && followsCase()) {
-            pause(PauseReason.SUPPLEMENT, businessCalendar.orElseThrow(), Cause.CASE);
-        }
+        return allowed && followsCase()
+                ? Optional.of(pause(PauseReason.SUPPLEMENT, businessCalendar.orElseThrow(), Cause.CASE))
+                : Optional.empty();
     }
 
     /** Ends a pause for the applicant's answer, also one that a clerk has started. */
-    void resumeAfterAnswer(Optional<BusinessCalendar> businessCalendar) {
+    public void resumeAfterAnswer(Optional<BusinessCalendar> businessCalendar) {
         boolean waiting = isRunning()
                 && stored.flatMap(StoredClock::history)
                         .filter(history -> history.isPaused(now)
@@ -167,7 +171,8 @@ public final class CaseSlaClock {
         }
     }
 
-    void pause(PauseReason reason, BusinessCalendar businessCalendar, Cause cause) {
+    /** @return the latest end of the pause */
+    Instant pause(PauseReason reason, BusinessCalendar businessCalendar, Cause cause) {
         SlaClockHistory history = history();
         Pause pause = new Pause(
                 reason,
@@ -175,6 +180,7 @@ public final class CaseSlaClock {
                 businessCalendar.deadline(now, history.policy().grounds().get(reason), List.of()));
         recorder.recordPause(pause, cause);
         save(history.withPause(pause), businessCalendar);
+        return pause.until();
     }
 
     void resume(BusinessCalendar businessCalendar, Cause cause) {

@@ -67,7 +67,7 @@ record WaitStateReader(
                 files.process(open.definitionId()).names().getOrDefault(open.element(), ""),
                 open.group(),
                 reason == Reason.QUEUE ? queuePosition.applyAsInt(open.id(), open.group()) : 0,
-                (int) tasks.stream().filter(task -> !open.id().split("/")[0].equals(task.id())).count(),
+                tasks.size() - (tasks.stream().anyMatch(task -> task.element().equals(open.element())) ? 1 : 0),
                 open.due(),
                 mine,
                 template);

@@ -39,6 +39,7 @@ public final class CaseStaffReader {
         Set<ProcessStepRef> tasks = findDepartmentTasks(connection, execution, groups);
         Map<ProcessStepRef, Set<String>> performers = separation.involvements().stream()
                 .filter(one -> tasks.contains(one.step()) && !excluded.contains(one.person()))
+                .filter(one -> !separation.isVoid(one.step()))
                 .collect(Collectors.groupingBy(
                         SeparationOfDutiesCheck.Involvement::step,
                         Collectors.mapping(SeparationOfDutiesCheck.Involvement::person, Collectors.toSet())));

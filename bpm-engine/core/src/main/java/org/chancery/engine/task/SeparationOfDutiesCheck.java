@@ -26,6 +26,9 @@ final class SeparationOfDutiesCheck {
      */
     private static final String INTERVENTION = "*";
 
+    /** The pseudo person id that marks a step as void, because the case was sent back over it. */
+    private static final String VOID = "-";
+
     record Involvement(ProcessStepRef step, String person) {
 
         boolean isIntervention() {
@@ -85,7 +88,28 @@ final class SeparationOfDutiesCheck {
             requireNotExcluded(element, actor, onBehalfOf);
             record(caseKey, new Involvement(new ProcessStepRef(process, element), actor));
             record(caseKey, new Involvement(new ProcessStepRef(process, element), onBehalfOf));
+            if (involvements.remove(voidMark(new ProcessStepRef(process, element)))) {
+                String sql = "delete from CH_STEP_PARTICIPANT where CASE_ = ? and PROCESS_ = ? and ELEMENT_ = ?"
+                        + " and PERSON_ID_ = ?";
+                Jdbc.update(TaskAuthorizationSession.connection(), sql, caseKey, process, element, VOID);
+            }
         }
+    }
+
+    /** Makes these steps count as no approval until they are done again. Their performers stay excluded from others. */
+    void voidSteps(List<String> elements) {
+        String caseKey = CaseLock.acquire(execution);
+        elements.stream()
+                .filter(element -> appliesTo(element) || mayApplyLater())
+                .forEach(element -> record(caseKey, voidMark(new ProcessStepRef(process, element))));
+    }
+
+    boolean isVoid(ProcessStepRef step) {
+        return involvements().contains(voidMark(step));
+    }
+
+    private static Involvement voidMark(ProcessStepRef step) {
+        return new Involvement(step, VOID);
     }
 
     /** Called before the process is modified or migrated. */

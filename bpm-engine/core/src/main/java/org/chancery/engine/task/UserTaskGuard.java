@@ -2,6 +2,7 @@ package org.chancery.engine.task;
 
 import java.sql.Connection;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,6 +69,7 @@ final class UserTaskGuard implements TaskListener {
                 .onStepCompleted(task.getTaskDefinitionKey(), actor.personId(), workScope.personId());
         if (!permissions.assignment().groups().isEmpty()) {
             requireNotOwnCase(task, actor.personId(), workScope.personId());
+            TaskRequestGuard.requireSettled(task.getId(), List.of(actor.personId(), workScope.personId()));
             TaskAuthorizationSession.current()
                     .performers
                     .computeIfAbsent(task.getExecution().getRootProcessInstanceId(), root -> new ArrayList<>())

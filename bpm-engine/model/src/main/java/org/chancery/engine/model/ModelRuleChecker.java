@@ -38,6 +38,7 @@ public final class ModelRuleChecker {
             new TaskAssignmentRule(),
             new PartyRule(),
             new WaitsForRule(),
+            new StandardActionsRule(),
             new SeparationRule(),
             new FlowIdRequiredRule(),
             new ReservedNameRule(),

@@ -49,7 +49,8 @@ final class ModelStepParser {
                         template.map(TemplateTask::hasLastingEffect).orElseGet(() -> actsOutsideCase(node)),
                         optional,
                         (node.is("boundaryEvent") || node.is("startEvent")) && node.isInterrupting(),
-                        optional ? Optional.empty() : findAwaitedPerson(node, template)));
+                        optional ? Optional.empty() : findAwaitedPerson(node, template),
+ StandardActionsRule.parse(node.element())));
     }
 
     private static Optional<String> findAwaitedPerson(BpmnNode node, Optional<TemplateTask> template) {

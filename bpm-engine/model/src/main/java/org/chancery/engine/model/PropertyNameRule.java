@@ -43,6 +43,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ModelStepParser.OPTIONAL,
             PartyRule.PARTY,
             WaitsForRule.WAITS_FOR,
+            StandardActionsRule.PROPERTY,
             SeparationRule.SEPARATE_FROM,
             SeparationRule.CORRECTION_NOTICE,
             ProcessMetadataParser.OPENS_DOCUMENTS,

@@ -22,6 +22,9 @@ public record NextActionFormatter(
             return texts.getTranslation(
                     "next.INVITATION", locale, modelTexts.getOrDefault("party." + action.name(), action.name()));
         }
+        if (action.kind() == NextAction.Kind.REQUEST) {
+            return texts.getTranslation("next.REQUEST", locale);
+        }
         return Optional.ofNullable(modelTexts.get("action." + action.element())).orElseGet(() -> {
             String step = modelTexts.getOrDefault("element." + action.element(), action.name());
             return action.kind() == NextAction.Kind.PAYMENT || step.isBlank()
@@ -35,8 +38,9 @@ public record NextActionFormatter(
         List<String> sentences = new ArrayList<>();
         action.due().ifPresent(due -> {
             sentences.add(texts.getTranslation("next.by", locale, time.dateTime(due, locale)));
-            sentences.add(modelTexts.getOrDefault(
-                    "missed." + action.element(), texts.getTranslation("next.missed." + action.ifMissed(), locale)));
+            sentences.add(Optional.ofNullable(modelTexts.get("missed." + action.element()))
+                    .filter(own -> action.kind() != NextAction.Kind.REQUEST)
+                    .orElseGet(() -> texts.getTranslation("next.missed." + action.ifMissed(), locale)));
         });
         return sentences;
     }

@@ -15,6 +15,7 @@ import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.documents.DocumentPanelFactory;
@@ -125,8 +126,9 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.fields = new CaseFieldsPanel(texts);
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
-        this.modulePanels = EngineModules.withoutPending(modules).stream()
-                .flatMap(module -> module.casePanels().stream())
+        this.modulePanels = Stream.concat(
+                        Stream.of(documentPanels.requestAnswerPanel()),
+                        EngineModules.withoutPending(modules).stream().flatMap(module -> module.casePanels().stream()))
                 .toList();
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");

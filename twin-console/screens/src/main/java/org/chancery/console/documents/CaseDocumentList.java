@@ -39,12 +39,13 @@ class CaseDocumentList extends Div {
         this.onChange = onChange;
         addClassName("documents");
         feedback = new ActionFeedback(context.errors);
-        upload = new DocumentUploadField(context.documentService(), number, subjects, error -> {
+        upload = new DocumentUploadField("document-file", context.documentService(), number, error -> {
             if (feedback.showResult(error, getTranslation("papers.attached"))) {
                 subjects.clear();
             }
             onChange.run();
         });
+        upload.addComponentAsFirst(subjects);
         add(list, feedback, upload);
     }
 

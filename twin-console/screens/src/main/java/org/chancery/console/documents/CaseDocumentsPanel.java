@@ -8,7 +8,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.document.DocumentService.DocumentSet;
 
-/** Shows a case's documents and comments in two tabs. Only changed lists are redrawn, which preserves input. */
+/** Shows a case's documents, messages and comments in three tabs. Only changed lists are redrawn, which preserves input. */
 class CaseDocumentsPanel extends Div {
 
     private final transient DocumentPanelFactory context;
@@ -16,6 +16,7 @@ class CaseDocumentsPanel extends Div {
     private final CaseDocumentList documents;
     private final InternalStatusForm status;
     private final CaseCommentList comments;
+    private final CaseMessagesPanel messages;
     private final TabPanel tabs;
     private final Div errorArea = new Div();
 
@@ -31,6 +32,7 @@ class CaseDocumentsPanel extends Div {
         errorArea.getElement().setAttribute("role", "status");
         add(errorArea, documents);
         tabs.addTab("documents", this).getElement().setAttribute("data-key", "papers");
+        messages = new CaseMessagesPanel(context, number, tabs);
         tabs.addTab("comments", Widgets.styled(new Div(hint, status, comments), "folder", "internal"));
         tabs.setAvailable("comments", false);
         refresh();
@@ -41,6 +43,7 @@ class CaseDocumentsPanel extends Div {
     private void refresh() {
         try {
             show(context.documentService().documentSet(CurrentUser.actor(), number));
+            messages.refresh();
             errorArea.removeAll();
         } catch (EngineException error) {
             if (errorArea.getComponentCount() == 0) {

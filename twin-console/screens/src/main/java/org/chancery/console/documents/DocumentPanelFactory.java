@@ -1,18 +1,27 @@
 package org.chancery.console.documents;
 
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.OrderedList;
 import com.vaadin.flow.component.html.Span;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.task.StandardActionService;
 
 /** Creates case document panels and holds their dependencies. */
 public final class DocumentPanelFactory {
@@ -20,9 +29,9 @@ public final class DocumentPanelFactory {
     final ErrorMessages errors;
     final MentionResolver mentions;
     final UiChangeBroadcaster live;
+    final DateTimeFormats time;
     private final Engine engine;
     private final DisplayNameResolver people;
-    private final DateTimeFormats time;
     private final MessageBundles texts;
 
     public DocumentPanelFactory(
@@ -47,17 +56,47 @@ public final class DocumentPanelFactory {
         new CaseDocumentsPanel(this, caseNumber, tabs);
     }
 
+    /**
+     * Creates a self-refreshing panel with a staff task's requests and standard actions.
+     *
+     * @param stepNames returns the name of a step in the task's process
+     * @param onTaskEnded shows the confirmation after the case is sent back
+     */
+    public Component standardActionPanel(
+            String taskId, UnaryOperator<String> stepNames, Consumer<MessageBanner> onTaskEnded) {
+        return new StandardActionPanel(this, taskId, stepNames, onTaskEnded);
+    }
+
+    /** Creates the panel in which the user answers the requests that a case has for them. */
+    public ConsoleModule.CasePanel requestAnswerPanel() {
+        return new RequestAnswerPanel(this);
+    }
+
+    StandardActionService standardActions() {
+        return engine.service(StandardActionService.class);
+    }
+
+    OrderedList commentList(List<DocumentService.Comment> comments) {
+        OrderedList items = Widgets.styled(new OrderedList(), "papers");
+        comments.forEach(comment -> items.add(new CaseCommentItem(this, comment)));
+        return items;
+    }
+
+    String nameOf(String person, Locale locale) {
+        return people.name(person, locale).orElseGet(() -> texts.getTranslation(people.placeholderKey(person), locale));
+    }
+
     DocumentService documentService() {
         return engine.documents();
     }
 
-    /** Returns a line with the person, their organisation and the time. */
+    /** Returns a line with the person, their organisation and the time. Without a person, it names the office. */
     Span byline(String person, String organisation, Instant at, Locale locale) {
-        String name = people.name(person, locale)
-                .orElseGet(() -> texts.getTranslation(people.placeholderKey(person), locale));
-        String author = texts.find("org." + organisation, locale)
-                .map(office -> texts.getTranslation("person.of", locale, name, office))
-                .orElse(name);
+        Optional<String> office = texts.find("org." + organisation, locale);
+        String author = person.isEmpty()
+                ? office.orElseGet(() -> texts.getTranslation("messages.office", locale))
+                : office.map(name -> texts.getTranslation("person.of", locale, nameOf(person, locale), name))
+                        .orElseGet(() -> nameOf(person, locale));
         return Widgets.styled(new Span(author + " · " + time.dateTime(at, locale)), "byline");
     }
 }

@@ -13,18 +13,13 @@ import org.chancery.engine.api.document.DocumentService;
 /** Attaches a document to a case. */
 class DocumentUploadField extends FileUploadField {
 
-    private static final String ID = "document-file";
 
     /** @param onResult called on the UI thread for each file, with the error if it was rejected */
     DocumentUploadField(
-            DocumentService documents,
-            String number,
-            DataSubjectSelector subjects,
-            Consumer<Optional<EngineException>> onResult) {
+            String id, DocumentService documents, String number, Consumer<Optional<EngineException>> onResult) {
         DocumentPolicy rules = documents.policy();
-        add(subjects);
         addControls(
-                ID,
+                id,
                 getTranslation("papers.attach.label"),
                 FileUploadHandler.hint(this, rules) + " " + getTranslation("papers.attach.hint"),
                 FileUploadHandler.acceptedTypes(rules),

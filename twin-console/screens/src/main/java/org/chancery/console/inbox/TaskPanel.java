@@ -68,6 +68,9 @@ class TaskPanel extends Div {
         Div about = Widgets.box("task-beside", header(task), context.slaPanels.create(task));
         TabPanel tabs = new TabPanel(listener::onTabSelected);
         if (staff) {
+            if (!task.group().isEmpty()) {
+                about.add(context.standardActions(task, getLocale(), listener::onFinished));
+            }
             tabs.addTab("summary", summary);
             about.add(tabs);
             add(Widgets.styled(new Div(about, work), "task-columns", "dense"));

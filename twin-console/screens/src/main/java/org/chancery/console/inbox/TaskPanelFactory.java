@@ -3,6 +3,7 @@ package org.chancery.console.inbox;
 import com.vaadin.flow.component.Component;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseProgressPanel;
@@ -11,6 +12,7 @@ import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TabPanel;
@@ -69,6 +71,11 @@ public final class TaskPanelFactory {
     void addCaseTabs(TabPanel tabs, String caseNumber) {
         documentPanels.addTabs(tabs, caseNumber);
         new CaseProgressPanel(engine, texts, time, people, live, caseNumber).addTo(tabs);
+    }
+
+    Component standardActions(UserTaskService.Task task, Locale locale, Consumer<MessageBanner> onTaskEnded) {
+        return documentPanels.standardActionPanel(
+                task.id(), step -> texts.findElementName(task.definitionId(), step, locale).orElse(step), onTaskEnded);
     }
 
     List<Component> modulePanels(String caseNumber) {

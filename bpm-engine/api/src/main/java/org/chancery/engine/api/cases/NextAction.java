@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * Something that a case waits for its applicant or a party to do (invariant I13). It contains no personal data.
  *
- * @param id identifies the action while it is open; for a {@link Kind#TASK}, the task's id
+ * @param id identifies the action while it is open; for a {@link Kind#TASK}, the task's id, and for a {@link
+ *     Kind#REQUEST}, the request's
  * @param definitionId the process version that has the step; it may be a called process
  * @param element the id of the step that waits
  * @param name the step's name in the diagram or, for an {@link Kind#INVITATION}, the party's name
@@ -32,6 +33,8 @@ public record NextAction(
         /** Complete a task, which may include signing a document. */
         TASK,
         PAYMENT,
+        /** Answer a request that a member of staff has made on their task. */
+        REQUEST,
         /** Get a party to join, because a step waits for that party. */
         INVITATION,
         /** Do something outside the portal, such as visiting a counter. */

@@ -133,6 +133,8 @@ public interface NotificationService {
         /** A decision was made, but steps remain. */
         DECIDED,
         CLOSED,
+        /** A member of staff has written. Only the case page shows the text. */
+        MESSAGE,
         /** A text from the service's model. */
         NOTICE
     }

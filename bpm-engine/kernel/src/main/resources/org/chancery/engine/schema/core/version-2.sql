@@ -1,2 +1,23 @@
 -- When a decision stopped the legal clock of a case that is still open, in epoch milliseconds.
 alter table CH_CASE add column CLOCK_STOPPED_AT_ bigint;
+
+-- 1 if a comment is a message between the office and the applicant; null if it is internal.
+alter table CH_COMMENT add column SHARED_ integer;
+
+-- What staff have asked for on a task. ID_ and ANSWER_ID_ are comments. NUMBER_ counts within the case.
+create table CH_TASK_REQUEST (
+    CASE_NUMBER_ varchar(64) not null,
+    NUMBER_ integer not null,
+    ID_ varchar(64) not null,
+    TASK_ID_ varchar(64) not null,
+    ELEMENT_ varchar(255) not null,
+    KIND_ varchar(16) not null,
+    STATE_ varchar(16) not null,
+    TO_ varchar(64) not null,
+    AT_ bigint not null,
+    DUE_AT_ bigint,
+    CLOSED_AT_ bigint,
+    ANSWER_ID_ varchar(64),
+    primary key (CASE_NUMBER_, NUMBER_)
+);
+create index CH_TASK_REQUEST_TASK on CH_TASK_REQUEST (TASK_ID_);

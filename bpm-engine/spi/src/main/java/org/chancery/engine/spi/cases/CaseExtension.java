@@ -41,6 +41,9 @@ public interface CaseExtension extends EngineModule {
     /** Called while a case's root process instance ends, whether it completed or was cancelled. */
     default void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {}
 
+    /** Called when a member of staff writes to the applicant. */
+    default void onMessageToApplicant(String caseNumber) {}
+
     /** Called on the user's node after they have applied or joined as a party, also if it was a retry. Must not throw. */
     default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
 

@@ -26,6 +26,7 @@ public record CaseTable(String name, String column, boolean byRoot, Optional<Str
             byNumber("CH_CONTENT", "CASE_NUMBER_"),
             byNumber("CH_COMMENT", "CASE_NUMBER_"),
             byNumber("CH_MENTION", "CASE_NUMBER_"),
+            byNumber("CH_TASK_REQUEST", "CASE_NUMBER_"),
             byNumber("CH_INTERNAL_STATUS", "CASE_NUMBER_"),
             byNumber("CH_CLOCK", "CASE_NUMBER_").pendingWhile("NEXT_AT_ is not null"),
             byNumber("CH_PARTY", "CASE_NUMBER_"),

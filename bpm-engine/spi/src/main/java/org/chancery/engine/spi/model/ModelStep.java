@@ -2,6 +2,8 @@ package org.chancery.engine.spi.model;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.api.task.StandardAction;
 import org.chancery.engine.spi.template.TemplateTask;
 
 /**
@@ -17,6 +19,7 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param optional whether it is a task that the case offers, but does not wait for
  * @param interrupting whether it is an event that cancels its activity or scope
  * @param waitsFor {@code applicant} or the name of a party, if the step cannot end until that person acts
+ * @param standardActions what its assignee may do; empty unless it is a department's user task
  */
 public record ModelStep(
         String id,
@@ -31,7 +34,8 @@ public record ModelStep(
         boolean lasting,
         boolean optional,
         boolean interrupting,
-        Optional<String> waitsFor) {
+        Optional<String> waitsFor,
+        Set<StandardAction> standardActions) {
 
     /** Classifies a step for the purpose of skipping it. */
     public enum Kind {

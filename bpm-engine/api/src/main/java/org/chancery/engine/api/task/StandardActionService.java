@@ -1,0 +1,128 @@
+package org.chancery.engine.api.task;
+
+import static org.chancery.engine.api.Permission.Check.OBJECT;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.Command;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.RouteByCase;
+import org.chancery.engine.api.RouteById;
+import org.chancery.engine.api.document.DocumentService;
+import org.chancery.engine.api.document.DocumentService.Comment;
+
+/**
+ * Performs the {@linkplain StandardAction standard actions} of staff tasks. Each is recorded in the case, and witnesses
+ * check it. Texts are stored like comments: encrypted, erasable, and at most {@link DocumentService#MAX_COMMENT_LENGTH}
+ * long. Thread-safe.
+ *
+ * <p>A command on a task throws {@link EngineException.NotPermitted} unless the user is its assignee and the action is
+ * among its {@link #options}.
+ */
+public interface StandardActionService {
+
+    /** Maximum number of requests to the applicant in one case. */
+    int MAX_APPLICANT_REQUESTS = 10;
+
+    /** Returns what the user can do on an open task, and its requests. */
+    @Permission(OBJECT)
+    Options options(Actor actor, @RouteById String taskId);
+
+    /**
+     * Asks the applicant for documents or corrections. The task cannot be completed until they answer, the request is
+     * withdrawn, or its date passes. The first request of each step pauses the legal clock, if the service allows that.
+     */
+    @Permission(OBJECT)
+    @Command("standard-actions.ask-applicant")
+    void askApplicant(Actor actor, @RouteById String taskId, String text);
+
+    /**
+     * Asks a colleague who works on the case. After a request for approval, the task can be completed only once the
+     * latest such request is approved, and not by its approver.
+     */
+    @Permission(OBJECT)
+    @Command("standard-actions.ask-colleague")
+    void askColleague(Actor actor, @RouteById String taskId, Actor colleague, boolean forApproval, String text);
+
+    /** Withdraws an open request of the task. */
+    @Permission(OBJECT)
+    @Command("standard-actions.withdraw-request")
+    void withdrawRequest(Actor actor, @RouteById String taskId, String requestId);
+
+    /**
+     * Cancels the task and repeats an earlier one. The approvals from there on are void, and no deadline changes.
+     *
+     * @param element one of {@link Options#earlierSteps}
+     */
+    @Permission(OBJECT)
+    @Command("standard-actions.send-back")
+    void sendBack(Actor actor, @RouteById String taskId, String element, String reason);
+
+    /** Returns the case's open requests to the user, and its messages that they may read. */
+    @Permission(OBJECT)
+    Correspondence correspondence(Actor actor, @RouteByCase String caseNumber);
+
+    /**
+     * Answers a request to the user. The applicant first {@linkplain DocumentService#attach attaches} any documents.
+     *
+     * @param result {@link State#APPROVED} or {@link State#REJECTED} for an approval, otherwise {@link State#ANSWERED}
+     * @throws EngineException.AlreadyDone if the request is no longer open
+     */
+    @Permission(OBJECT)
+    @Command("standard-actions.answer")
+    void answer(Actor actor, @RouteByCase String caseNumber, String requestId, State result, String text);
+
+    /** Sends a message from the applicant to the office, or from a member of staff with an open task to the applicant. */
+    @Permission(OBJECT)
+    @Command("standard-actions.send-message")
+    void sendMessage(Actor actor, @RouteByCase String caseNumber, String text);
+
+    /** What a request asks for. */
+    enum Kind {
+        APPLICANT,
+        OPINION,
+        APPROVAL,
+        /** The task is to be done again, because a later one has sent the case back. It needs no answer. */
+        REWORK
+    }
+
+    enum State {
+        OPEN,
+        ANSWERED,
+        APPROVED,
+        REJECTED,
+        WITHDRAWN,
+        /** The applicant did not answer in time. */
+        EXPIRED
+    }
+
+    /**
+     * @param to the person id of whoever is asked; empty for {@link Kind#REWORK}
+     * @param due by when the applicant has to answer
+     */
+    record Request(
+            String id,
+            Kind kind,
+            State state,
+            String to,
+            Optional<Instant> due,
+            Comment question,
+            Optional<Comment> answer) {}
+
+    /**
+     * @param earlierSteps the ids of the tasks to which the case can be sent back
+     * @param requests oldest first
+     */
+    record Options(Set<StandardAction> actions, List<String> earlierSteps, List<Request> requests) {}
+
+    /**
+     * The applicant learns which office has written, but not who.
+     *
+     * @param messages oldest first, including the requests to the applicant and their answers
+     */
+    record Correspondence(List<Request> requests, List<Comment> messages, boolean canSendMessage) {}
+}
