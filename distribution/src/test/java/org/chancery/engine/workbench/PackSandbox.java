@@ -39,6 +39,9 @@ final class PackSandbox implements AutoCloseable {
         List<ServiceBundle> bundle = List.of(ShippedPacks.bundle(pack, LEGAL));
         List<ModelFiles> others = new ArrayList<>(ShippedPacks.findMissing(bundle));
         others.addAll(PackScenarioRunner.requiredByFeatures());
+        if (PackScenarioRunner.requiredByFeatures().contains(pack)) { // its scenarios rate a business registration
+            others.add(ShippedPacks.files(ShippedPacks.BUSINESS_REGISTRATION));
+        }
         config = new EngineConfig(
                 "check",
                 new EngineConfig.Database.Memory(),
