@@ -58,8 +58,16 @@ class SlaClockVerifierTest {
     @Test
     void reportsAutomaticPauseForAnyReasonButAnAnswer() {
         Map<String, Object> pause = Map.of(
-                "type", "clock-paused", "automatic", true, "ground", "HEARING", "from", at(3, 2).toString(),
-                "until", at(5, 10).toString());
+                "type",
+                "clock-paused",
+                "automatic",
+                true,
+                "ground",
+                "HEARING",
+                "from",
+                at(3, 2).toString(),
+                "until",
+                at(5, 10).toString());
 
         assertThat(apply(at(3, 2), pause)).containsExactly(ViolationType.PAUSE);
     }

@@ -3,13 +3,11 @@ package org.chancery.engine.workbench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.model.ModelFiles;
@@ -17,10 +15,8 @@ import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.CaseNotification;
 import org.chancery.engine.api.notification.NotificationService.Kind;
 import org.chancery.engine.api.sla.SlaService;
-import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.scenario.ScenarioEnvironment;
 import org.chancery.engine.scenario.ScenarioInterpreter;
-import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -83,12 +79,18 @@ class CaseClockTest {
 
     private static ModelFiles pack(int format) {
         return ModelFiles.of(Map.of(
-                "pack.json", "{\"format\": %d, \"process\": \"permit\"}".formatted(format),
-                "permit.bpmn", BPMN,
-                "permit_en.properties", "title=Permit",
-                "permit_zh_CN.properties", "title=许可",
-                "apply.form", PackSandbox.form("apply", "plan"),
-                "decide.form", PackSandbox.form("decide", "verdict")));
+                "pack.json",
+                "{\"format\": %d, \"process\": \"permit\"}".formatted(format),
+                "permit.bpmn",
+                BPMN,
+                "permit_en.properties",
+                "title=Permit",
+                "permit_zh_CN.properties",
+                "title=许可",
+                "apply.form",
+                PackSandbox.form("apply", "plan"),
+                "decide.form",
+                PackSandbox.form("decide", "verdict")));
     }
 
     private void apply(int format, String lines) {

@@ -70,7 +70,8 @@ class NextActionScenarioIT {
     @TestFactory
     Stream<DynamicTest> everyoneIsToldWhatToDoAndByWhen() {
         return ShippedPacks.available().stream()
-                .map(pack -> DynamicTest.dynamicTest(pack.manifest().orElseThrow().process(), () -> walk(pack)));
+                .map(pack ->
+                        DynamicTest.dynamicTest(pack.manifest().orElseThrow().process(), () -> walk(pack)));
     }
 
     @AfterAll

@@ -76,13 +76,20 @@ class StandardActionsTest {
             </definitions>""";
 
     private static final ModelFiles PACK = ModelFiles.of(Map.of(
-            "pack.json", "{\"format\": 2, \"process\": \"permit\"}",
-            "permit.bpmn", BPMN,
-            "permit_en.properties", "title=Permit",
-            "permit_zh_CN.properties", "title=许可",
-            "apply.form", PackSandbox.form("apply", "plan"),
-            "check.form", PackSandbox.form("check", "note"),
-            "approve.form", PackSandbox.form("approve", "approval")));
+            "pack.json",
+            "{\"format\": 2, \"process\": \"permit\"}",
+            "permit.bpmn",
+            BPMN,
+            "permit_en.properties",
+            "title=Permit",
+            "permit_zh_CN.properties",
+            "title=许可",
+            "apply.form",
+            PackSandbox.form("apply", "plan"),
+            "check.form",
+            PackSandbox.form("check", "note"),
+            "approve.form",
+            PackSandbox.form("approve", "approval")));
 
     private static final Actor APPLICANT = ScenarioActors.APPLICANT;
     private static final Actor LI = clerk("li", "amr");
@@ -129,7 +136,9 @@ class StandardActionsTest {
     }
 
     private void complete(Actor clerk) {
-        engine.tasks().complete(clerk, task().id(), task().element().equals("approve") ? Map.of("approval", "yes") : Map.of());
+        engine.tasks()
+                .complete(
+                        clerk, task().id(), task().element().equals("approve") ? Map.of("approval", "yes") : Map.of());
     }
 
     private Request requestTo(Actor person) {
@@ -146,18 +155,21 @@ class StandardActionsTest {
 
     private static void assertRefused(String code, ThrowingCallable action) {
         assertThatThrownBy(action)
-                .isInstanceOfSatisfying(EngineException.class, error -> assertThat(error.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        EngineException.class, error -> assertThat(error.code()).isEqualTo(code));
     }
 
     private List<String> deviationsIf(String eventType, String regex, String replacement) {
         return PackSandbox.findDeviations(
-                engine, record -> record.contains('"' + eventType + '"') ? record.replaceAll(regex, replacement) : record);
+                engine,
+                record -> record.contains('"' + eventType + '"') ? record.replaceAll(regex, replacement) : record);
     }
 
     @Test
     void applicantIsToldWhatIsMissingAndAnswersWithADocument() {
         String task = claim(LI);
-        String earlier = engine.documents().attach(APPLICANT, number, "old.pdf", "%PDF-1.4\n%%EOF".getBytes(StandardCharsets.UTF_8));
+        String earlier = engine.documents()
+                .attach(APPLICANT, number, "old.pdf", "%PDF-1.4\n%%EOF".getBytes(StandardCharsets.UTF_8));
         PackSandbox.play(interpreter, "1 minutes pass");
         actions.askApplicant(LI, task, "Send the lease.");
 
@@ -283,7 +295,10 @@ class StandardActionsTest {
         String id = task().id();
         return engine.transactions()
                 .run(connection -> CaseStaffReader.read(
-                                Context.getCommandContext().getTaskManager().findTaskById(id).getExecution(),
+                                Context.getCommandContext()
+                                        .getTaskManager()
+                                        .findTaskById(id)
+                                        .getExecution(),
                                 group -> true)
                         .approvedByTwo());
     }
@@ -327,7 +342,8 @@ class StandardActionsTest {
         complete(LI);
 
         String actorKey = "\"key\":\"[^\"]*\"";
-        assertThat(deviationsIf("request-opened", actorKey, "\"key\":\"other\"")).contains("action-invalid");
+        assertThat(deviationsIf("request-opened", actorKey, "\"key\":\"other\""))
+                .contains("action-invalid");
         assertThat(deviationsIf("request-closed", actorKey, "\"key\":\"other\""))
                 .contains("action-invalid", "request-ignored");
         assertThat(deviationsIf("request-closed", "APPROVED", "REJECTED")).containsExactly("request-ignored");

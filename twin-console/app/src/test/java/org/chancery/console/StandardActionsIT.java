@@ -79,7 +79,8 @@ class StandardActionsIT {
         assertThat(applicant.locator(".told > li").first()).containsText("Answer our request");
         screens.check(applicant, "request-notification", "en");
         applicant.navigate("cases");
-        assertThat(applicant.locator("tr", new Page.LocatorOptions().setHasText(number))).containsText("Action needed");
+        assertThat(applicant.locator("tr", new Page.LocatorOptions().setHasText(number)))
+                .containsText("Action needed");
         screens.check(applicant, "request-in-list", "en");
         applicant.navigate("case/" + number);
         assertThat(applicant.locator(".next-actions")).containsText("If you do not, we will continue without it.");
@@ -90,7 +91,6 @@ class StandardActionsIT {
 
         byte[] pdf = "%PDF-1.4 lease\n%%EOF".getBytes(StandardCharsets.UTF_8);
         answer.locator("input[type=file]").setInputFiles(new FilePayload("lease.pdf", "application/pdf", pdf));
-        answer.locator("button").first().click();
         assertThat(answer).containsText("The document was added");
         answer.locator("textarea").fill("Here is the lease.");
         answer.locator("form button").click();
@@ -107,7 +107,8 @@ class StandardActionsIT {
         Page clerk = openTask(number, "zh-CN");
         Locator consult = expand(clerk, "consult");
         consult.locator("#consult-colleague")
-                .selectOption(RegistrationCaseFixture.actor(console, "registrar2").personId());
+                .selectOption(
+                        RegistrationCaseFixture.actor(console, "registrar2").personId());
         consult.locator("#consult-kind").selectOption("APPROVAL");
         consult.locator("textarea").fill("可否准予登记？");
         consult.locator("button").click();

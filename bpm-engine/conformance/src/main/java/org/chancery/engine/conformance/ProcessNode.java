@@ -123,13 +123,20 @@ public record ProcessNode(
      * @param standardActions the value of that property on the task or its process; empty if all are allowed
      */
     record Assignment(
-            Set<String> groups, String assignee, boolean hasCandidateUsers, Set<String> separateFrom, String party, boolean awaitsParticipant, String standardActions) {
+            Set<String> groups,
+            String assignee,
+            boolean hasCandidateUsers,
+            Set<String> separateFrom,
+            String party,
+            boolean awaitsParticipant,
+            String standardActions) {
         static final Assignment NONE = new Assignment(Set.of(), "", false, Set.of(), "", false, "");
 
         /** @param action its name in the property {@code standardActions} */
         boolean allows(String action) {
             return !groups.isEmpty()
-                    && (standardActions.isEmpty() || List.of(standardActions.split("[,\\s]+")).contains(action));
+                    && (standardActions.isEmpty()
+                            || List.of(standardActions.split("[,\\s]+")).contains(action));
         }
     }
 

@@ -35,7 +35,9 @@ record ReturnPath(ProcessModel model, ProcessNode target, ProcessNode source, Pr
     }
 
     private static boolean isRepeatable(ProcessNode node) {
-        return (node.is(Kind.EXCLUSIVE) || node.is(Kind.USER, Kind.RULE, Kind.TASK) && node.outgoing().size() == 1)
+        return (node.is(Kind.EXCLUSIVE)
+                        || node.is(Kind.USER, Kind.RULE, Kind.TASK)
+                                && node.outgoing().size() == 1)
                 && node.multiInstance().isEmpty()
                 && node.handlerCall()
                         .filter(call -> WithdrawalChecker.LASTING.contains(call.name())
@@ -46,8 +48,9 @@ record ReturnPath(ProcessModel model, ProcessNode target, ProcessNode source, Pr
 
     /** If not, the target comes after that step, and only a loop leads from it to the source. */
     private boolean isTargetReachableWithout(String avoided) {
-        List<ProcessNode> starts =
-                model.nodes().values().stream().filter(node -> node.is(Kind.START)).toList();
+        List<ProcessNode> starts = model.nodes().values().stream()
+                .filter(node -> node.is(Kind.START))
+                .toList();
         return search(starts, node -> successors(node).filter(next -> !next.id().equals(avoided)))
                 .contains(target.id());
     }
@@ -56,7 +59,8 @@ record ReturnPath(ProcessModel model, ProcessNode target, ProcessNode source, Pr
         return Stream.concat(
                 node.outgoing().stream().flatMap(flow -> model.node(flow.target()).stream()),
                 model.nodes().values().stream()
-                        .filter(event -> event.is(Kind.BOUNDARY) && event.attachedTo().equals(node.id())));
+                        .filter(event ->
+                                event.is(Kind.BOUNDARY) && event.attachedTo().equals(node.id())));
     }
 
     private Stream<ProcessNode> predecessors(ProcessNode node) {

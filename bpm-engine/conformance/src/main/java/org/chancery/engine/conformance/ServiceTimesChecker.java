@@ -64,7 +64,9 @@ record ServiceTimesChecker(ModuleChecker.Store store) implements ModuleChecker {
         boolean starts = (event.type().equals("started") || event.type().equals("passed"))
                 && event.text("instance").isEmpty()
                 && event.text("scope").isEmpty();
-        if (!starts && !Set.of("deadlines", "clock-started", "clock-stopped", "status").contains(event.type())) {
+        if (!starts
+                && !Set.of("deadlines", "clock-started", "clock-stopped", "status")
+                        .contains(event.type())) {
             return;
         }
         String key = "case " + event.caseName();

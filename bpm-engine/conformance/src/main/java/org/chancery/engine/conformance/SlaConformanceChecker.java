@@ -24,7 +24,6 @@ final class SlaConformanceChecker {
     /** The latest end of a pause that the case itself has started. */
     private Optional<Instant> automaticPauseEnd = Optional.empty();
 
-
     SlaConformanceChecker(ReplayedCaseState state, StandardActionChecker actions, FindingCollector findings) {
         this.actions = actions;
         this.state = state;
@@ -85,7 +84,7 @@ final class SlaConformanceChecker {
         last.filter(step -> !state.ended
                         && automaticPauseEnd.filter(step.recorded()::isBefore).isPresent()
                         && !isWaitingForParticipant()
-&& !actions.mayPauseClock(step.recorded()))
+                        && !actions.mayPauseClock(step.recorded()))
                 .ifPresent(step -> {
                     findings.addDeviation(step, "", "clock-not-waiting", Map.of());
                     automaticPauseEnd = Optional.empty(); // one finding is enough

@@ -104,9 +104,11 @@ final class StandardActionChecker {
     void checkCompletion(RecordStep step, ReplayedActivity activity) {
         completed.add(nameOf(activity.scope, activity.node));
         boolean unapproved = requestsOf(activity)
-                .filter(request -> request.kind().equals(APPROVAL) && !request.result().equals(WITHDRAWN))
+                .filter(request ->
+                        request.kind().equals(APPROVAL) && !request.result().equals(WITHDRAWN))
                 .reduce((earlier, later) -> later)
-                .filter(latest -> !latest.result().equals("APPROVED") || latest.to().equals(actorOf(step)))
+                .filter(latest ->
+                        !latest.result().equals("APPROVED") || latest.to().equals(actorOf(step)))
                 .isPresent();
         if (unapproved || awaitsApplicant(step, activity)) {
             report(step, "request-ignored");
@@ -139,7 +141,8 @@ final class StandardActionChecker {
                         .filter(assignment -> assignment.allows("message"))
                         .flatMap(assignment -> assignment.groups().stream())
                         .anyMatch(group -> actorOf(step).equals(state.applicant)
-                                || TaskAuthorizationChecker.belongsToGroup(step.actor().get(), group));
+                                || TaskAuthorizationChecker.belongsToGroup(
+                                        step.actor().get(), group));
         if (!allowed) {
             report(step, "action-invalid");
         }
@@ -175,7 +178,8 @@ final class StandardActionChecker {
 
     private Optional<ReplayedActivity> findOwnTask(RecordStep step, String action) {
         return state.activity(step.instance())
-                .filter(task -> task.node.is(Kind.USER) && task.node.assignment().allows(action))
+                .filter(task ->
+                        task.node.is(Kind.USER) && task.node.assignment().allows(action))
                 .filter(task -> !task.assignee.isEmpty() && task.assignee.equals(actorOf(step)));
     }
 

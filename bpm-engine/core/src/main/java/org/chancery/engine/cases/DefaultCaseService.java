@@ -132,7 +132,8 @@ public final class DefaultCaseService implements CaseService {
                 connection,
                 actor,
                 caseNumber,
-                (caseEntity, visibility) -> new NextActionReader(connection, files).find(caseEntity, actor.personId())));
+                (caseEntity, visibility) ->
+                        new NextActionReader(connection, files).find(caseEntity, actor.personId())));
     }
 
     @Override

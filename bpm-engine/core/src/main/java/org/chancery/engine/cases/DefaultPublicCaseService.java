@@ -88,8 +88,9 @@ public record DefaultPublicCaseService(
     @Override
     public boolean waitsForApplicant(String caseNumber, String code) {
         CaseEntity found = requireTracked(caseNumber, code);
-        return transactions.run(connection ->
-                !new NextActionReader(connection, files).find(found, found.applicant()).isEmpty());
+        return transactions.run(connection -> !new NextActionReader(connection, files)
+                .find(found, found.applicant())
+                .isEmpty());
     }
 
     @Override

@@ -50,7 +50,8 @@ record CaseDocumentStore(
         List<DocumentRow> rows = DocumentRow.findByCase(connection, viewer.caseNumber());
         Predicate<DocumentRow> canInspect = rows.isEmpty() ? row -> false : accessPolicy.allowed(connection, viewer);
         return rows.stream()
-                .map(row -> filter(toDocument(viewer, canInspect.test(row), parties, row), viewer, row, session, Channel.CASE))
+                .map(row -> filter(
+                        toDocument(viewer, canInspect.test(row), parties, row), viewer, row, session, Channel.CASE))
                 .toList();
     }
 
@@ -180,7 +181,11 @@ record CaseDocumentStore(
             return new Found(
                     row.address(),
                     filter(
-                            toDocument(viewer, accessPolicy.allowed(connection, viewer).test(row), parties, row),
+                            toDocument(
+                                    viewer,
+                                    accessPolicy.allowed(connection, viewer).test(row),
+                                    parties,
+                                    row),
                             viewer,
                             row,
                             session,

@@ -143,11 +143,13 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
         String associated = encryptionContext(number, RecordId.format(commandId));
         return new EncryptedText(
                 commandId,
-                context.requireJointKey(persons).encrypt(associated, text.strip().getBytes(StandardCharsets.UTF_8)));
+                context.requireJointKey(persons)
+                        .encrypt(associated, text.strip().getBytes(StandardCharsets.UTF_8)));
     }
 
     /** @param organisation whose staff may read it */
-    void insert(Connection connection, CaseViewer author, EncryptedText text, String organisation, Set<String> mentioned) {
+    void insert(
+            Connection connection, CaseViewer author, EncryptedText text, String organisation, Set<String> mentioned) {
         checkQuota(connection, author);
         Instant now = context.clock().instant();
         Jdbc.update(

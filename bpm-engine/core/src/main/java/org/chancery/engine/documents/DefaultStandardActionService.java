@@ -18,7 +18,6 @@ import org.chancery.engine.api.EngineException.AlreadyDone;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.cases.CaseService.Status;
-import org.chancery.engine.api.document.DocumentService.Comment;
 import org.chancery.engine.api.identity.CommandIdContext;
 import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.api.sla.SlaPolicy;
@@ -127,7 +126,12 @@ public final class DefaultStandardActionService implements StandardActionService
     }
 
     private Set<StandardAction> allowedAt(String definitionId, String element) {
-        return context.models().files().process(definitionId).steps().get(element).standardActions();
+        return context.models()
+                .files()
+                .process(definitionId)
+                .steps()
+                .get(element)
+                .standardActions();
     }
 
     /** What a command on a task works with. The case is locked. */
@@ -178,7 +182,10 @@ public final class DefaultStandardActionService implements StandardActionService
         execute(actor, taskId, StandardAction.CONSULT, text, command -> {
             require(
                     !colleague.personId().equals(actor.personId())
-                            && DocumentContext.isStaff(command.connection(), colleague, command.author().file()),
+                            && DocumentContext.isStaff(
+                                    command.connection(),
+                                    colleague,
+                                    command.author().file()),
                     "task.colleague-ineligible");
             comments.insert(
                     command.connection(),
@@ -193,12 +200,18 @@ public final class DefaultStandardActionService implements StandardActionService
     private void open(TaskCommand command, Kind kind, String to, Optional<Instant> due) {
         TaskEntity task = command.task();
         store(command, task.getId(), task.getTaskDefinitionKey(), kind, to, due);
-        record(command.connection(), task, "request-opened", command.text().id(), event -> event.with("kind", kind.name())
-                .withPerson("to", to)
-                .with("due", due.map(Instant::toString).orElse(null)));
+        record(
+                command.connection(),
+                task,
+                "request-opened",
+                command.text().id(),
+                event -> event.with("kind", kind.name())
+                        .withPerson("to", to)
+                        .with("due", due.map(Instant::toString).orElse(null)));
     }
 
-    private void store(TaskCommand command, String taskId, String element, Kind kind, String to, Optional<Instant> due) {
+    private void store(
+            TaskCommand command, String taskId, String element, Kind kind, String to, Optional<Instant> due) {
         State state = kind == Kind.REWORK ? State.ANSWERED : State.OPEN;
         new TaskRequestRepository(command.connection())
                 .add(
@@ -219,14 +232,18 @@ public final class DefaultStandardActionService implements StandardActionService
     @Override
     public void sendBack(Actor actor, String taskId, String element, String reason) {
         execute(actor, taskId, StandardAction.SEND_BACK, reason, command -> {
-            TaskReturner returner = new TaskReturner(command.task(), context.models().files());
+            TaskReturner returner =
+                    new TaskReturner(command.task(), context.models().files());
             require(returner.findTargets().contains(element), "task.action-unavailable");
-            Set<String> earlier = CaseHistoryService.findPerformers(
-                            command.connection(), command.author().file().rootId())
-                    .stream()
-                    .filter(done -> done.element().equals(element) && !done.person().equals(actor.personId()))
-                    .map(CaseHistoryService.TaskPerformer::person)
-                    .collect(Collectors.toSet());
+            Set<String> earlier =
+                    CaseHistoryService.findPerformers(
+                                    command.connection(),
+                                    command.author().file().rootId())
+                            .stream()
+                            .filter(done -> done.element().equals(element)
+                                    && !done.person().equals(actor.personId()))
+                            .map(CaseHistoryService.TaskPerformer::person)
+                            .collect(Collectors.toSet());
             comments.insert(command.connection(), command.author(), command.text(), actor.organisation(), earlier);
             returner.sendBack(command.connection(), element)
                     .ifPresent(newTask -> store(command, newTask, element, Kind.REWORK, "", Optional.empty()));
@@ -339,7 +356,8 @@ public final class DefaultStandardActionService implements StandardActionService
                 comments.insertShared(connection, author, encrypted, actor.organisation(), Set.of());
                 CaseExtension.installed().forEach(module -> module.onMessageToApplicant(caseNumber));
             }
-            CaseEventRecorder events = new CaseEventRecorder(connection, author.file().rootId());
+            CaseEventRecorder events =
+                    new CaseEventRecorder(connection, author.file().rootId());
             events.add(events.newTransition("message-posted"));
         });
     }
@@ -352,7 +370,12 @@ public final class DefaultStandardActionService implements StandardActionService
                         .filter(OpenTask::allowsMessages)
                         .flatMap(task -> task.assignee().stream())
                         .collect(Collectors.toSet()));
-        comments.insertShared(connection, applicant, text, last.map(CommentStore.Author::organisation).orElse(""), mentioned);
+        comments.insertShared(
+                connection,
+                applicant,
+                text,
+                last.map(CommentStore.Author::organisation).orElse(""),
+                mentioned);
     }
 
     private void write(Actor actor, String number, String text, BiConsumer<Connection, EncryptedText> command) {
@@ -377,7 +400,8 @@ public final class DefaultStandardActionService implements StandardActionService
             String type,
             String requestId,
             UnaryOperator<BusinessTransition> members) {
-        CaseEventRecorder events = new CaseEventRecorder(connection, task.getExecution().getRootProcessInstanceId());
+        CaseEventRecorder events =
+                new CaseEventRecorder(connection, task.getExecution().getRootProcessInstanceId());
         events.add(members.apply(events.newTransition(type)
                 .atElement(task.getTaskDefinitionKey())
                 .withInstance(task.getExecution().getActivityInstanceId())

@@ -120,7 +120,10 @@ final class OpenTaskLoader {
                 Optional.ofNullable(row.getString("FILED_BY_")),
                 Optional.ofNullable(row.getString("JURISDICTION_")),
                 new Timing(
-                        due, Jdbc.instant(row, "AT_RISK_AT_").filter(any -> !stopped), paused, row.getInt("SUSPENSION_STATE_") == SUSPENDED));
+                        due,
+                        Jdbc.instant(row, "AT_RISK_AT_").filter(any -> !stopped),
+                        paused,
+                        row.getInt("SUSPENSION_STATE_") == SUSPENDED));
     }
 
     private static String text(ResultSet row, String column) throws SQLException {

@@ -25,7 +25,6 @@ import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ModelStep;
-import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.spi.template.TemplateTask;
 
@@ -65,12 +64,15 @@ public record NextActionReader(Connection connection, DeploymentResourceCache fi
     public Map<String, List<NextAction>> findAll(CaseEntity file) {
         Map<String, List<NextAction>> actions = new TreeMap<>();
         List<OpenStep> steps = file.endedAt().isPresent() || file.isExOfficio() ? List.of() : findOpenSteps(file);
-        List<OpenStep> awaited = steps.stream().filter(open -> stepOf(open).waitsFor().isPresent()).toList();
+        List<OpenStep> awaited = steps.stream()
+                .filter(open -> stepOf(open).waitsFor().isPresent())
+                .toList();
         List<TaskRequest> requests = steps.isEmpty()
                 ? List.of()
-                : new TaskRequestRepository(connection).findByCase(file.number()).stream()
-                        .filter(request -> request.awaitsApplicant(EngineTransaction.now()))
-                        .toList();
+                : new TaskRequestRepository(connection)
+                        .findByCase(file.number()).stream()
+                                .filter(request -> request.awaitsApplicant(EngineTransaction.now()))
+                                .toList();
         if (awaited.isEmpty() && requests.isEmpty()) {
             return actions;
         }

@@ -255,7 +255,8 @@ public final class EngineBootstrap {
                 Optional.ofNullable(engine.getCustomPreBPMNParseListeners()).orElse(List.of()));
         listeners.add(new CaseParseListener(new CaseLifecycleListener(config.clock())));
         listeners.add(new WaitingStepBehavior.ParseListener());
-        listeners.add(new AwaitedStepListener(config, () -> shard.replica().models().files()));
+        listeners.add(
+                new AwaitedStepListener(config, () -> shard.replica().models().files()));
         listeners.add(new TaskGuardParseListener());
         listeners.add(new TaskDraftCleanupListener());
         engine.setCustomPreBPMNParseListeners(listeners);
@@ -471,7 +472,8 @@ public final class EngineBootstrap {
         c.services().register(OrganisationService.class, organisation);
         c.services().register(InboxService.class, inboxes, CrossShardInboxService.class);
         c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
-        c.services().register(StandardActionService.class, documents.standardActions(c.tasks(), config.businessCalendar()));
+        c.services()
+                .register(StandardActionService.class, documents.standardActions(c.tasks(), config.businessCalendar()));
         var applicationDrafts = documents.applicationDrafts();
         c.services().register(ApplicationDraftService.class, applicationDrafts);
         c.leaderTasks().add(applicationDrafts::eraseExpired);

@@ -3,11 +3,7 @@ package org.chancery.engine.notification;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
-import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.CaseRepository;
-import org.operaton.bpm.engine.impl.context.Context;
-import org.operaton.bpm.engine.impl.interceptor.CommandContext;
-import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
 
 /** Stores a notice at the end of the transaction, so that it follows the acknowledgement of a new case. Identical notices in one transaction are sent once. */
 record NoticeListener(String caseNumber, Map<String, String> texts, Instant at) implements CaseCommitListener {

@@ -201,11 +201,11 @@ record NotificationRepository(Connection connection) {
 
     List<String> findCasesToRemind(Instant now, int limit) {
         return Jdbc.strings(
-                        connection,
-                        "select CASE_NUMBER_ from CH_NOTIFICATION where REMIND_AT_ > 0 and REMIND_AT_ <= ?"
-                                + " order by REMIND_AT_ fetch first ? rows only",
-                        now,
-                        limit);
+                connection,
+                "select CASE_NUMBER_ from CH_NOTIFICATION where REMIND_AT_ > 0 and REMIND_AT_ <= ?"
+                        + " order by REMIND_AT_ fetch first ? rows only",
+                now,
+                limit);
     }
 
     /** Adds and enqueues a notice. The deadline of the previous notification stays monitored. */

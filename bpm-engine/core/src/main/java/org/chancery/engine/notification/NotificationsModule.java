@@ -1,10 +1,7 @@
 package org.chancery.engine.notification;
 
-import java.sql.Connection;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.ShardRegistry;
@@ -12,7 +9,6 @@ import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.operaton.CommandTransactionRunner;
-import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.CaseTable;
 import org.chancery.engine.spi.cases.EngineTransaction;
@@ -21,7 +17,6 @@ import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.engine.task.TaskAuthorizationSession;
-import org.operaton.bpm.engine.impl.context.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -59,7 +59,12 @@ public record AwaitedStepListener(EngineConfig config, Supplier<DeploymentResour
 
     private void onStep(DelegateExecution execution, ActivityImpl activity, boolean started) {
         String definitionId = activity.getProcessDefinition().getId();
-        if (files.get().process(definitionId).steps().get(activity.getId()).waitsFor().isPresent()) {
+        if (files.get()
+                .process(definitionId)
+                .steps()
+                .get(activity.getId())
+                .waitsFor()
+                .isPresent()) {
             announce(execution, started);
         }
     }
@@ -68,7 +73,8 @@ public record AwaitedStepListener(EngineConfig config, Supplier<DeploymentResour
     private void onTaskCancelled(DelegateTask task) {
         if (new TaskRequestRepository(CommandTransactionRunner.connection())
                 .findByTask(task.getId()).stream()
-                        .anyMatch(request -> request.awaitsApplicant(config.clock().instant()))) {
+                        .anyMatch(request ->
+                                request.awaitsApplicant(config.clock().instant()))) {
             announce(task.getExecution(), false);
         }
     }

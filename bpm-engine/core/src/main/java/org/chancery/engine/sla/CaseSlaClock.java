@@ -28,7 +28,6 @@ public final class CaseSlaClock {
     /** Leaves room for one pause of each other reason within the limit that verifiers accept. */
     private static final int MAX_AUTOMATIC_PAUSES = 20;
 
-
     private final Connection connection;
     private final SlaClockRepository repository;
     private final SlaEventRecorder recorder;
@@ -94,7 +93,9 @@ public final class CaseSlaClock {
         if (!isRunning() || !followsCase()) {
             return;
         }
-        if (stored.flatMap(StoredClock::history).filter(history -> history.isPaused(now)).isPresent()) {
+        if (stored.flatMap(StoredClock::history)
+                .filter(history -> history.isPaused(now))
+                .isPresent()) {
             resume(businessCalendar.orElseThrow(), Cause.CASE);
             stored = repository.find(number);
         }
@@ -119,7 +120,8 @@ public final class CaseSlaClock {
                 && !now.isAfter(stored.orElseThrow().dates().statutory())
                 && stored.flatMap(StoredClock::history)
                         .filter(history -> history.policy().grounds().containsKey(PauseReason.SUPPLEMENT))
-                        .filter(history -> !history.isPaused(now) && history.pauses().size() < MAX_AUTOMATIC_PAUSES)
+                        .filter(history ->
+                                !history.isPaused(now) && history.pauses().size() < MAX_AUTOMATIC_PAUSES)
                         .isPresent();
         return allowed && followsCase()
                 ? Optional.of(pause(PauseReason.SUPPLEMENT, businessCalendar.orElseThrow(), Cause.CASE))

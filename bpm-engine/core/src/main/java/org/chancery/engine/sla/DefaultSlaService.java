@@ -62,7 +62,11 @@ public record DefaultSlaService(
 
     @Override
     public void resume(Actor actor, String caseNumber) {
-        execute(actor, caseNumber, SlaPermissions::checkResume, (caseClock, businessCalendar) -> caseClock.resume(businessCalendar, Cause.STAFF));
+        execute(
+                actor,
+                caseNumber,
+                SlaPermissions::checkResume,
+                (caseClock, businessCalendar) -> caseClock.resume(businessCalendar, Cause.STAFF));
     }
 
     @Override

@@ -19,7 +19,6 @@ import org.chancery.engine.api.sla.SlaService.WaitState;
 import org.chancery.engine.api.sla.SlaService.WaitState.Reason;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.nextaction.NextActionReader;
-import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.waiting.WaitingStepBehavior;
@@ -51,15 +50,19 @@ record WaitStateReader(
                 .filter(actions::containsKey)
                 .findFirst();
         OpenStep open = findStep("ACT_RU_INCIDENT", "ACTIVITY_ID_", Reason.STUCK, caseEntity)
-                .or(() -> awaited.map(person ->
-                        toStep(actions.get(person).getFirst(), person.equals(caseEntity.applicant()))))
+                .or(() -> awaited.map(
+                        person -> toStep(actions.get(person).getFirst(), person.equals(caseEntity.applicant()))))
                 .or(() -> tasks.stream().min(Comparator.comparing(OpenStep::reason)))
                 .or(() -> findStep("ACT_RU_EXT_TASK", "ACT_ID_", Reason.SYSTEM, caseEntity))
                 .orElse(new OpenStep("", Reason.SYSTEM, caseEntity.definitionId(), "", "", Optional.empty()));
         Reason reason = isSuspended(caseEntity) ? Reason.SUSPENDED : open.reason();
         boolean mine = actor.personId().equals(awaited.orElse(caseEntity.applicant()))
                 && (open.reason() != Reason.PARTY || !actor.personId().equals(caseEntity.applicant()));
-        String template = reason == Reason.SYSTEM ? findTemplate(caseEntity, open.element()) : "";
+        boolean request = awaited.filter(
+                        person -> actions.get(person).getFirst().kind() == NextAction.Kind.REQUEST)
+                .isPresent();
+        String template =
+                request ? WaitState.REQUEST : reason == Reason.SYSTEM ? findTemplate(caseEntity, open.element()) : "";
         return () -> new WaitState(
                 reason,
                 open.definitionId(),

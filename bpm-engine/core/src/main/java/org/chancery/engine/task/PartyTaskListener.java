@@ -1,13 +1,10 @@
 package org.chancery.engine.task;
 
 import java.sql.Connection;
-import java.time.Instant;
-import java.util.Date;
 import java.util.Optional;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
-import org.chancery.engine.spi.cases.CaseExtension;
 import org.operaton.bpm.engine.delegate.DelegateTask;
 import org.operaton.bpm.engine.delegate.TaskListener;
 import org.operaton.bpm.engine.impl.context.Context;

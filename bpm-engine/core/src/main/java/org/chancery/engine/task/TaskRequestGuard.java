@@ -15,7 +15,8 @@ final class TaskRequestGuard {
 
     /** @param performers the user, and the person for whom they substitute */
     static void requireSettled(String taskId, List<String> performers) {
-        List<TaskRequest> requests = new TaskRequestRepository(TaskAuthorizationSession.connection()).findByTask(taskId);
+        List<TaskRequest> requests =
+                new TaskRequestRepository(TaskAuthorizationSession.connection()).findByTask(taskId);
         Instant now = TaskAuthorizationSession.current().now();
         if (requests.stream().anyMatch(request -> request.awaitsApplicant(now))) {
             throw new NotPermitted("task.awaits-applicant", Map.of());

@@ -45,7 +45,8 @@ public final class TaskReturner {
         this.files = files;
         this.process = files.process(task.getProcessDefinitionId());
         this.source = process.steps().get(task.getTaskDefinitionKey());
-        this.history = new CaseHistoryService(Context.getProcessEngineConfiguration().getProcessEngine())
+        this.history = new CaseHistoryService(
+                        Context.getProcessEngineConfiguration().getProcessEngine())
                 .findActivities(task.getProcessInstanceId());
         this.passed = history.stream()
                 .map(run -> run.element().split("#")[0]) // a multi-instance body has a suffix
@@ -55,10 +56,11 @@ public final class TaskReturner {
     /** Returns the ids of the tasks to which the case can be sent back, in the model's order. */
     public List<String> findTargets() {
         Set<String> completed = history.stream()
-                        .filter(run -> run.completed().isPresent())
-                        .map(CaseHistoryService.ActivityRun::element)
-                        .collect(Collectors.toSet());
-        boolean repeatedScope = Stream.iterate(source, step -> step != null, step -> process.steps().get(step.parent()))
+                .filter(run -> run.completed().isPresent())
+                .map(CaseHistoryService.ActivityRun::element)
+                .collect(Collectors.toSet());
+        boolean repeatedScope = Stream.iterate(
+                        source, step -> step != null, step -> process.steps().get(step.parent()))
                 .anyMatch(ModelStep::multiInstance);
         return repeatedScope || hasRelativeTimer(source)
                 ? List.of()
@@ -81,8 +83,8 @@ public final class TaskReturner {
     /** Returns the target and the passed steps on the ways from it to this task; empty if there is no such way. */
     private Set<String> findRepeated(String target) {
         Predicate<String> onTheWay = id -> passed.contains(id) && !id.equals(source.id());
-        Set<String> after =
-                new HashSet<>(GraphSearch.reachable(Stream.of(target), id -> successors(id).filter(onTheWay)));
+        Set<String> after = new HashSet<>(
+                GraphSearch.reachable(Stream.of(target), id -> successors(id).filter(onTheWay)));
         after.retainAll(GraphSearch.reachable(
                 predecessors(source.id()).filter(onTheWay),
                 id -> id.equals(target) ? Stream.empty() : predecessors(id).filter(onTheWay)));
@@ -101,7 +103,9 @@ public final class TaskReturner {
         boolean plain = switch (step.tag()) {
             case "exclusiveGateway" -> true;
             case "userTask", "businessRuleTask", "serviceTask", "sendTask" ->
-                flowEnds(step.id(), ProcessMetadata.Flow::source, ProcessMetadata.Flow::target).count() == 1;
+                flowEnds(step.id(), ProcessMetadata.Flow::source, ProcessMetadata.Flow::target)
+                                .count()
+                        == 1;
             default -> false;
         };
         return plain
@@ -119,10 +123,12 @@ public final class TaskReturner {
     private boolean hasRelativeTimer(ModelStep step) {
         return boundaryEvents(step.id())
                 .filter(ModelStep::interrupting)
-                .flatMap(event -> task.getBpmnModelInstance()
-                        .<CatchEvent>getModelElementById(event.id())
-                        .getEventDefinitions()
-                        .stream())
+                .flatMap(
+                        event -> task
+                                .getBpmnModelInstance()
+                                .<CatchEvent>getModelElementById(event.id())
+                                .getEventDefinitions()
+                                .stream())
                 .anyMatch(event -> event instanceof TimerEventDefinition timer && timer.getTimeDate() == null);
     }
 
@@ -169,8 +175,8 @@ public final class TaskReturner {
                 .withInstance(execution.getActivityInstanceId())
                 .with("to", target));
         new SeparationOfDutiesCheck(execution)
-                .voidSteps(Stream.concat(repeated.stream(), Stream.of(source.id()))
-                        .toList());
+                .voidSteps(
+                        Stream.concat(repeated.stream(), Stream.of(source.id())).toList());
         findAnswersOnlyGivenAfter(target, repeated).stream()
                 .filter(execution::hasVariable)
                 .forEach(name -> execution.setVariable(name, null));
@@ -191,12 +197,16 @@ public final class TaskReturner {
         List<String> otherForms = new ArrayList<>(process.startForm().stream().toList());
         List<String> laterForms = new ArrayList<>();
         process.taskForms().forEach((id, form) -> {
-            boolean later = repeated.contains(id) && !id.equals(target) && isStaffTask(process.steps().get(id));
+            boolean later = repeated.contains(id)
+                    && !id.equals(target)
+                    && isStaffTask(process.steps().get(id));
             (later ? laterForms : otherForms).add(form);
         });
         Set<String> answers = editableFields(laterForms);
         answers.removeAll(editableFields(otherForms));
-        process.templates().values().forEach(template -> answers.removeAll(template.outputs().keySet()));
+        process.templates()
+                .values()
+                .forEach(template -> answers.removeAll(template.outputs().keySet()));
         return answers;
     }
 

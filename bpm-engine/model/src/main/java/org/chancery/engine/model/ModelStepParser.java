@@ -50,7 +50,7 @@ final class ModelStepParser {
                         optional,
                         (node.is("boundaryEvent") || node.is("startEvent")) && node.isInterrupting(),
                         optional ? Optional.empty() : findAwaitedPerson(node, template),
- StandardActionsRule.parse(node.element())));
+                        StandardActionsRule.parse(node.element())));
     }
 
     private static Optional<String> findAwaitedPerson(BpmnNode node, Optional<TemplateTask> template) {

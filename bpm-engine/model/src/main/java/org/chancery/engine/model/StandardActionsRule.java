@@ -20,8 +20,9 @@ final class StandardActionsRule implements ModelRule.ElementRule {
     /** Extension property: the only standard actions that are allowed, or {@code none}. A task's replaces its process's. */
     static final String PROPERTY = "standardActions";
 
-    private static final List<String> NAMES =
-            Stream.of(StandardAction.values()).map(StandardAction::propertyValue).toList();
+    private static final List<String> NAMES = Stream.of(StandardAction.values())
+            .map(StandardAction::propertyValue)
+            .toList();
 
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {

@@ -47,7 +47,21 @@ class ModificationRulesTest {
     }
 
     private static ModelStep step(String id, Kind kind) {
-        return new ModelStep(id, "", "", kind, "p", "", false, Optional.empty(), Optional.empty(), false, false, false, Optional.empty(), Set.of());
+        return new ModelStep(
+                id,
+                "",
+                "",
+                kind,
+                "p",
+                "",
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                false,
+                Optional.empty(),
+                Set.of());
     }
 
     /** Every step is marked as visited, to show that this alone permits no move. */
@@ -118,7 +132,11 @@ class ModificationRulesTest {
                                 false,
                                 Optional.empty(),
                                 Optional.of(countBid),
-                                false, false, false, Optional.empty(), Set.of()),
+                                false,
+                                false,
+                                false,
+                                Optional.empty(),
+                                Set.of()),
                         "wait",
                         step("wait", Kind.TASK)),
                 List.of(new Flow("next", "count", "wait")));

@@ -20,8 +20,13 @@ import org.junit.jupiter.api.Test;
 class SchemaVersionsTest {
 
     /** The fingerprints of each version of the engine's modules. Only append to them. */
-    private static final Map<String, List<String>> RELEASED =
-            Map.of("core", List.of("d2dd2604", "a15418a6"), "notifications", List.of("db02d0d0", "2aea6fed"), "workbench", List.of("e6689bfd"));
+    private static final Map<String, List<String>> RELEASED = Map.of(
+            "core",
+            List.of("d2dd2604", "a15418a6"),
+            "notifications",
+            List.of("db02d0d0", "2aea6fed"),
+            "workbench",
+            List.of("e6689bfd"));
 
     @Test
     void releasedFingerprintsNeverChange() throws SQLException {

@@ -18,7 +18,8 @@ import org.chancery.engine.reevaluation.StepEffect;
 /** A case reconstructed from its records: each activity instance with its results and duration. */
 final class RecordedCase {
 
-    private static final Set<String> MANUAL_TRANSITIONS = Set.of("modified", "edited", "course-changed", "restarted", "sent-back");
+    private static final Set<String> MANUAL_TRANSITIONS =
+            Set.of("modified", "edited", "course-changed", "restarted", "sent-back");
     private static final Set<String> CLOCK_TRANSITIONS = Set.of("clock-paused", "clock-resumed", "clock-extended");
 
     /** An activity instance. */

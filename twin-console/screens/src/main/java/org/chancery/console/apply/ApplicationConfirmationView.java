@@ -41,7 +41,11 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
     private final transient DisplayNameResolver people;
 
     public ApplicationConfirmationView(
-            Engine engine, MessageBundles messages, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people) {
+            Engine engine,
+            MessageBundles messages,
+            ModelTextCache texts,
+            DateTimeFormats time,
+            DisplayNameResolver people) {
         super("applied.title");
         this.engine = engine;
         this.messages = messages;

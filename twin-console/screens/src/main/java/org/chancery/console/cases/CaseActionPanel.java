@@ -42,8 +42,9 @@ class CaseActionPanel extends Div {
                 .forEach((element, reason) -> add(MessageBanner.problem(
                         getTranslation("case.stuck", texts.elementName(view.definitionId(), element, "", locale)),
                         user.hasRole(Actor.Role.ADMINISTRATOR) ? reason : getTranslation("case.stuck.text"))));
-        List<UserTaskService.Task> required =
-                userTasks.stream().filter(task -> !isOptional(task) && !task.group().isEmpty()).toList();
+        List<UserTaskService.Task> required = userTasks.stream()
+                .filter(task -> !isOptional(task) && !task.group().isEmpty())
+                .toList();
         if (!required.isEmpty()) {
             Section needed = Widgets.styled(new Section(new H2(getTranslation("nav.asked"))), "case-needed");
             required.forEach(task -> needed.add(taskLink(task)));

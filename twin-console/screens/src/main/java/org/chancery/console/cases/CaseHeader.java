@@ -43,14 +43,15 @@ class CaseHeader extends Div {
         removeAll();
         Paragraph caption = Widgets.styled(new Paragraph(summary.number()), "caption", "case-number");
         H1 title = new H1(summary.title().isEmpty() ? summary.number() : summary.title());
-        KeyValueList dates = new KeyValueList().addItem(getTranslation("case.status"), new CaseStatusTag(summary).withActionNeeded(actionNeeded));
+        KeyValueList dates = new KeyValueList()
+                .addItem(getTranslation("case.status"), new CaseStatusTag(summary).withActionNeeded(actionNeeded));
         dates.addClassName("across");
         dates.addItem(getTranslation("case.started"), time.dateTime(summary.started(), getLocale()));
         summary.ended()
                 .ifPresentOrElse(
                         ended -> dates.addItem(getTranslation("case.ended"), time.dateTime(ended, getLocale())),
                         () -> summary.promised()
-.filter(by -> !CaseOutcomePanel.hasOutcome(summary))
+                                .filter(by -> !CaseOutcomePanel.hasOutcome(summary))
                                 .ifPresent(by -> dates.addItem(
                                         getTranslation("case.promised"), time.longDate(by, getLocale()))));
         summary.statutory()

@@ -55,7 +55,13 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
     private int page;
 
     public CaseListView(
-            Engine engine, ShardRegistry shards, MessageBundles messages, ModelTextCache modelTexts, DateTimeFormats time, ErrorMessages errors, UiChangeBroadcaster live) {
+            Engine engine,
+            ShardRegistry shards,
+            MessageBundles messages,
+            ModelTextCache modelTexts,
+            DateTimeFormats time,
+            ErrorMessages errors,
+            UiChangeBroadcaster live) {
         super(CurrentUser.actor().hasRole(Role.APPLICANT) ? "cases.mine" : "cases.title");
         this.engine = engine;
         this.messages = messages;

@@ -247,11 +247,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         BpmnElementClassifier elements =
                 BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
         outcome.show(view);
-        actions.show(
-                view,
-                now.userTasks(),
-                now.at() == NOW,
-                !now.nextActions().isEmpty());
+        actions.show(view, now.userTasks(), now.at() == NOW, !now.nextActions().isEmpty());
         tracker.show(view, elements);
         status.show(view, elements, now.at() == NOW);
         proofPage.removeAll();

@@ -33,9 +33,11 @@ class CaseMessagesPanel extends Div {
         form = new SimpleForm(context.errors);
         String key = CurrentUser.actor().hasRole(Actor.Role.APPLICANT) ? "messages.to-office" : "messages.to-applicant";
         LabelledField text = form.addField(
-                "text", StandardActionPanel.textField("message-text", getTranslation(key), getTranslation(key + ".hint")));
+                "text",
+                StandardActionPanel.textField("message-text", getTranslation(key), getTranslation(key + ".hint")));
         form.onSubmit(getTranslation("messages.send"), () -> {
-            context.standardActions().sendMessage(CurrentUser.actor(), number, StandardActionPanel.required("text", text));
+            context.standardActions()
+                    .sendMessage(CurrentUser.actor(), number, StandardActionPanel.required("text", text));
             text.clear();
             feedback.run(this::refresh, getTranslation("messages.sent"));
         });

@@ -13,7 +13,6 @@ import org.chancery.engine.api.document.DocumentService;
 /** Attaches a document to a case. */
 class DocumentUploadField extends FileUploadField {
 
-
     /** @param onResult called on the UI thread for each file, with the error if it was rejected */
     DocumentUploadField(
             String id, DocumentService documents, String number, Consumer<Optional<EngineException>> onResult) {

@@ -101,6 +101,8 @@ class RequestAnswerPanel extends Div implements ConsoleModule.CasePanel {
                 context.documentService(),
                 number,
                 error -> result.showResult(error, getTranslation("answer.attached")));
+        // A file that is chosen but not attached would be lost when the answer is sent.
+        field.getElement().executeJs("this.addEventListener('change', () => this.querySelector('button').click())");
         return new Div(new Paragraph(getTranslation("answer.documents")), field, result);
     }
 }

@@ -68,7 +68,9 @@ class StandardActionPanel extends Div {
         }
         if (!now.equals(shown)) {
             requests.removeAll();
-            now.requests().forEach(request -> requests.add(describe(request, !now.actions().isEmpty())));
+            now.requests()
+                    .forEach(request ->
+                            requests.add(describe(request, !now.actions().isEmpty())));
         }
         shown = now;
     }
@@ -85,8 +87,9 @@ class StandardActionPanel extends Div {
             section.add(new Paragraph(
                     Widgets.span("tag", getTranslation(open && !due.isEmpty() ? key + ".until" : key, due))));
         }
-        section.add(context.commentList(
-                request.answer().map(answer -> List.of(request.question(), answer)).orElse(List.of(request.question()))));
+        section.add(context.commentList(request.answer()
+                .map(answer -> List.of(request.question(), answer))
+                .orElse(List.of(request.question()))));
         if (isAssignee && request.state() == StandardActionService.State.OPEN) {
             section.add(new ActionButton(
                             getTranslation("request.withdraw"),
@@ -160,7 +163,8 @@ class StandardActionPanel extends Div {
             SimpleForm form, String action, String name, List<String> values, UnaryOperator<String> labels) {
         String label = getTranslation("action." + action + "." + name);
         return form.addField(
-                name, LabelledField.select(action + "-" + name, label, getTranslation("action.choose"), values, labels));
+                name,
+                LabelledField.select(action + "-" + name, label, getTranslation("action.choose"), values, labels));
     }
 
     private LabelledField addText(SimpleForm form, String action) {

@@ -75,7 +75,9 @@ public final class TaskPanelFactory {
 
     Component standardActions(UserTaskService.Task task, Locale locale, Consumer<MessageBanner> onTaskEnded) {
         return documentPanels.standardActionPanel(
-                task.id(), step -> texts.findElementName(task.definitionId(), step, locale).orElse(step), onTaskEnded);
+                task.id(),
+                step -> texts.findElementName(task.definitionId(), step, locale).orElse(step),
+                onTaskEnded);
     }
 
     List<Component> modulePanels(String caseNumber) {

@@ -59,9 +59,7 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
         if (notification.action().isPresent()) {
             return sentences;
         }
-        String dueKey = REQUESTS.contains(notification.kind())
-                ? "notification.by.you"
-                : "notification.by.office";
+        String dueKey = REQUESTS.contains(notification.kind()) ? "notification.by.you" : "notification.by.office";
         notification
                 .due()
                 .ifPresent(due -> sentences.add(texts.getTranslation(dueKey, locale, time.dateTime(due, locale))));

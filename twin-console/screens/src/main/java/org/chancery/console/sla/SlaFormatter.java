@@ -85,7 +85,11 @@ public record SlaFormatter(MessageBundles texts, DateTimeFormats time, Locale lo
         return switch (waiting.reason()) {
             case SUSPENDED -> message("waiting.suspended");
             case STUCK -> step.isEmpty() ? message("waiting.stuck.unnamed") : message("waiting.stuck", step);
-            case APPLICANT -> message(waiting.mine() ? "waiting.you" : "waiting.applicant", step);
+            case APPLICANT ->
+                message(
+                        (waiting.mine() ? "waiting.you" : "waiting.applicant")
+                                + (waiting.template().equals(WaitState.REQUEST) ? ".request" : ""),
+                        step);
             case PARTY -> message(waiting.mine() ? "waiting.you" : "waiting.party", step);
             case IN_PROGRESS -> message("waiting.in-hand", step, office);
             case SYSTEM ->

@@ -139,7 +139,8 @@ public interface SlaService {
      * @param others the number of other open tasks
      * @param due the task's due date
      * @param mine whether the caller is the applicant
-     * @param template the task template that waits there, such as {@code awaitFinality}; empty for any other step
+     * @param template the task template that waits there, such as {@code awaitFinality}; empty for any other step,
+     *     and {@link #REQUEST} if a staff task waits for the answer to a request
      */
     record WaitState(
             Reason reason,
@@ -152,6 +153,8 @@ public interface SlaService {
             Optional<Instant> due,
             boolean mine,
             String template) {
+
+        public static final String REQUEST = "request";
 
         public enum Reason {
             /** A process operator has suspended the case. Its clock keeps running. */

@@ -1,7 +1,6 @@
 package org.chancery.engine.spi.cases;
 
 import java.sql.Connection;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
