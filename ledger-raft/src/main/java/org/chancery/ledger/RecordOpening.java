@@ -1,8 +1,10 @@
 package org.chancery.ledger;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,12 +14,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.zip.DeflaterInputStream;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
@@ -50,6 +56,10 @@ public record RecordOpening(List<String> lines) {
     private static final int ENVELOPE_HEADER = 1 + Integer.BYTES;
     private static final Base64.Encoder BASE64_URL = Base64.getUrlEncoder().withoutPadding();
     private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int DEFLATE_BUFFER_BYTES = 4_096;
+
+    /** Creating a deflater costs more than compressing a typical opening with it. */
+    private static final Queue<Deflater> IDLE_DEFLATERS = new ArrayBlockingQueue<>(16);
 
     public RecordOpening {
         lines = List.copyOf(lines);
@@ -140,17 +150,28 @@ public record RecordOpening(List<String> lines) {
             throw new LedgerException.TooLarge(
                     "opened", lines.size() * (HASH_LENGTH + 1L), MAX_EVENTS * (HASH_LENGTH + 1));
         }
-        try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(text))) {
-            byte[] packed = in.readAllBytes();
-            return ByteBuffer.allocate(ENVELOPE_HEADER + packed.length + content.length)
-                    .put(ENVELOPE)
-                    .putInt(packed.length)
-                    .put(packed)
-                    .put(content)
-                    .array();
+        byte[] packed = deflate(text);
+        return ByteBuffer.allocate(ENVELOPE_HEADER + packed.length + content.length)
+                .put(ENVELOPE)
+                .putInt(packed.length)
+                .put(packed)
+                .put(content)
+                .array();
+    }
+
+    private static byte[] deflate(byte[] text) {
+        Deflater deflater = Objects.requireNonNullElseGet(IDLE_DEFLATERS.poll(), Deflater::new);
+        ByteArrayOutputStream packed = new ByteArrayOutputStream(text.length / 2);
+        try (OutputStream out = new DeflaterOutputStream(packed, deflater, DEFLATE_BUFFER_BYTES)) {
+            out.write(text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        deflater.reset();
+        if (!IDLE_DEFLATERS.offer(deflater)) {
+            deflater.end();
+        }
+        return packed.toByteArray();
     }
 
     /** Returns whether a leaf commits to an opening. */

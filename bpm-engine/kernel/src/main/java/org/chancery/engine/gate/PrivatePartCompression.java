@@ -9,6 +9,9 @@ import com.github.luben.zstd.ZstdException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 
@@ -31,6 +34,12 @@ final class PrivatePartCompression {
     private static final ZstdDictCompress COMPRESSION_DICTIONARY = new ZstdDictCompress(DICTIONARY, LEVEL);
     private static final ZstdDictDecompress DECOMPRESSION_DICTIONARY = new ZstdDictDecompress(DICTIONARY);
 
+    /** A compressor allocates its tables on first use, which costs more than compressing a typical record. */
+    private static final Queue<ZstdCompressCtx> IDLE_COMPRESSORS = new ArrayBlockingQueue<>(16);
+
+    /** A compressor keeps the memory that its largest input has needed. */
+    private static final int MAX_REUSED_BYTES = 64 * 1024;
+
     private PrivatePartCompression() {}
 
     /** @throws LedgerException.TooLarge if {@link #decompress} would reject the result */
@@ -42,13 +51,14 @@ final class PrivatePartCompression {
         if (plain.length > max) {
             throw new LedgerException.TooLarge("private", plain.length, max);
         }
-        try (ZstdCompressCtx compressor = new ZstdCompressCtx()) {
-            return compressor
-                    .setMagicless(true)
-                    .setDictID(false)
-                    .loadDict(COMPRESSION_DICTIONARY)
-                    .compress(plain);
+        ZstdCompressCtx compressor = Objects.requireNonNullElseGet(
+                IDLE_COMPRESSORS.poll(),
+                () -> new ZstdCompressCtx().setMagicless(true).setDictID(false).loadDict(COMPRESSION_DICTIONARY));
+        byte[] compressed = compressor.compress(plain);
+        if (plain.length > MAX_REUSED_BYTES || !IDLE_COMPRESSORS.offer(compressor)) {
+            compressor.close();
         }
+        return compressed;
     }
 
     /** @throws IllegalArgumentException if the bytes are not of this format */
