@@ -21,6 +21,7 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.workbench.BacktestService;
 import org.chancery.features.registers.RegisterFixture.Filed;
@@ -219,6 +220,21 @@ class RegisterStepsTest {
         assertThat(String.join("\n", node.records()))
                 .contains("entry-written")
                 .doesNotContain("Secret Lane", "Jane Roe");
+    }
+
+    @Test
+    void receiptsDoNotShowHowOftenOtherCasesHaveChangedAnEntry() {
+        node.file("create", "R-1", "size", 1, "name", "马示例");
+        Filed second = node.file("update", "R-1", "size", 2);
+        CaseService cases = node.engine.cases();
+        List<CaseService.Step> history = cases.auditTrail(second.applicant(), second.number());
+
+        assertThat(history).noneMatch(step -> step.details().containsKey("seen"));
+        assertThat(history)
+                .map(step -> cases.receipt(second.applicant(), second.number(), step.leaf())
+                        .text())
+                .isNotEmpty()
+                .allSatisfy(receipt -> assertThat(receipt).doesNotContain("keyHash", " active "));
     }
 
     @Test

@@ -181,9 +181,16 @@ public final class RegistersModule
         return List.of(CaseTable.byNumber("CH_ISSUED_DOCUMENT", "CASE_"));
     }
 
-    /** A step's event shows how often an entry has changed, and the applicant may have named anyone's. */
+    /** A step's event shows how often an entry has changed, and so what other cases have done to it. */
     @Override
     public Set<String> witnessOnlyEvents() {
-        return Set.of("entry-read", "entry-refused", "entry-held", "entry-released", "state-key");
+        return Set.of(
+                "entry-read",
+                "entry-written",
+                "entry-refused",
+                "entry-held",
+                "entry-released",
+                "document-issued",
+                "state-key");
     }
 }
