@@ -1,7 +1,5 @@
 package org.chancery.engine.cases;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -129,28 +127,6 @@ final class CaseReceiptFactory {
         return JsonCodec.parseRecord(leaf, ledger.record(leaf)).has("case")
                 ? issuer.issueWithHeader(leaf, statuses)
                 : issuer.issue(leaf, statuses);
-    }
-
-    boolean isPublic(long leaf) {
-        return !RecordOpening.isConfidential(ledger.leaf(leaf).publicPart());
-    }
-
-    /**
-     * Whoever knows the pseudonym may follow the case's status, but must not be able to find its other leaves. This reads
-     * only the leaf, because the time to look up its case would tell which leaves share one.
-     */
-    boolean mayAskAbout(long leaf, String caseName) {
-        return leaf >= 0
-                && leaf < ledger.head().size()
-                && (isPublic(leaf)
-                        || !caseName.isEmpty()
-                                && containsStatus(new ParsedRecord(ledger, ledger.leaf(leaf)), caseName));
-    }
-
-    /** Compares in constant time, because a confidential case's pseudonym is a secret. */
-    static boolean isSameName(String named, String pseudonym) {
-        return MessageDigest.isEqual(
-                named.getBytes(StandardCharsets.UTF_8), pseudonym.getBytes(StandardCharsets.UTF_8));
     }
 
     static boolean containsStatus(ParsedRecord record, String pseudonym) {

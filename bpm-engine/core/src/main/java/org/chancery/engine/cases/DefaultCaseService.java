@@ -45,6 +45,7 @@ public final class DefaultCaseService implements CaseService {
     private final CasePositionReader position;
     private final AuditTrailReader trail;
     private final CaseReceiptFactory receipts;
+    private final StatusQueryGuard statusQueries;
     private final HistoricCaseReader pastViews;
     private final DecisionReevaluator reevaluator;
     private final DisclosureGate disclosures;
@@ -69,6 +70,7 @@ public final class DefaultCaseService implements CaseService {
         this.position = new CasePositionReader(engine, models.files());
         this.trail = new AuditTrailReader(ledger, models.files(), decryptor);
         this.receipts = new CaseReceiptFactory(ledger, models.files(), keys, decryptor);
+        this.statusQueries = new StatusQueryGuard(ledger);
         this.pastViews = new HistoricCaseReader(ledger, decryptor, models.files(), fields);
         this.reevaluator = new DecisionReevaluator(transactions, ledger, decryptor);
     }
@@ -254,7 +256,7 @@ public final class DefaultCaseService implements CaseService {
 
     @Override
     public Optional<Receipt> latestStatus(long leaf, String caseName) {
-        if (!receipts.mayAskAbout(leaf, caseName)) {
+        if (!statusQueries.mayAskAbout(leaf, caseName)) {
             return Optional.empty();
         }
         return findCaseOf(leaf, caseName).flatMap(found -> receipts.latestStatus(found.pseudonym(), found.leaves()));
@@ -267,12 +269,12 @@ public final class DefaultCaseService implements CaseService {
             CaseLeafRepository leaves = new CaseLeafRepository(connection);
             CaseRepository cases = new CaseRepository(connection);
             List<String> numbers = leaves.findCases(leaf);
-            boolean anyName = numbers.size() == 1 && receipts.isPublic(leaf);
+            boolean anyName = numbers.size() == 1 && statusQueries.isPublic(leaf);
             return numbers.stream()
                     .flatMap(number -> cases.findSummary(number).stream())
                     .flatMap(caseEntity -> leaves
                             .pseudonym(caseEntity.rootId())
-                            .filter(pseudonym -> anyName || CaseReceiptFactory.isSameName(caseName, pseudonym))
+                            .filter(pseudonym -> anyName || StatusQueryGuard.isSameName(caseName, pseudonym))
                             .map(pseudonym -> new CaseRef(pseudonym, leaves.findByCase(caseEntity.number())))
                             .stream())
                     .findFirst();
