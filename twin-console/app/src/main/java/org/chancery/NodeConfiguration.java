@@ -226,6 +226,7 @@ class NodeConfiguration {
         }
         List<ServiceBundle> services = new ArrayList<>();
         features.forEach(feature -> services.addAll(feature.bundles(legal)));
+        services.addAll(ShippedPacks.bundlesFor("appeals", legal));
         ShippedPacks.findMissing(services).forEach(pack -> services.add(ShippedPacks.bundle(pack, legal)));
         ModelFiles registration = ShippedPacks.files(ShippedPacks.BUSINESS_REGISTRATION);
         if (ShippedPacks.available().contains(registration)) { // it does not need the screens of its module

@@ -187,6 +187,8 @@ final class CaseReplayer {
             case "message-received" -> checkOpening(step);
             case "party-joined" -> assignments.checkJoin(step);
             case "filed-on-behalf" -> assignments.checkFiling(step, step.leaf() == firstLeaf);
+            case "reopened" -> assignments.checkReopening(step, step.leaf() == firstLeaf);
+            case "recused" -> assignments.recordRecusal(step);
             case "request-opened" -> actions.checkRequest(step);
             case "request-closed" -> actions.checkAnswer(step);
             case "message-posted" -> actions.checkMessage(step);

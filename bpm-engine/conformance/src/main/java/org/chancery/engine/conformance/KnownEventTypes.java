@@ -29,7 +29,7 @@ public final class KnownEventTypes {
             key-retired key-compromised group-key-renewed voter-key-renewed node-key schema-created schema-changed
             state-hashed rows-restored changed party-joined invitation-replaced subject-erasure-requested
             subject-erasure-declined subject-erasure-confirmed subject-erased application-withdrawn
-            filed-on-behalf legal-hold-placed legal-hold-released service-times-published""";
+            recused reopened applied-again filed-on-behalf legal-hold-placed legal-hold-released service-times-published""";
 
     /** Those of the core and of the modules that this witness has installed. */
     public static final Set<String> ALL = Stream.concat(

@@ -23,6 +23,9 @@ final class TaskAuthorizationChecker {
     final SeparationOfDutiesChecker separation;
     /** The keys of those who have completed a department's task. */
     private final Set<String> officials = new HashSet<>();
+    /** In an appeal, the keys of those who took part in the original case. */
+    private final Set<String> recused = new HashSet<>();
+
     /** The key of the clerk who applied on the applicant's behalf. */
     private Optional<String> filer = Optional.empty();
 
@@ -74,6 +77,19 @@ final class TaskAuthorizationChecker {
             filer = clerk;
             state.applicant = applicant;
         }
+    }
+
+    /** Takes the applicant from the event, if the engine itself has just started the case after an appeal. */
+    void checkReopening(RecordStep step, boolean firstRecord) {
+        if (!firstRecord || step.actor().isPresent() || step.text("for").isEmpty()) {
+            findings.addDeviation(step, "", "filing-invalid", Map.of());
+        } else {
+            state.applicant = step.text("for");
+        }
+    }
+
+    void recordRecusal(RecordStep step) {
+        recused.add(step.text("person"));
     }
 
     private boolean isParticipant(String person) {
@@ -132,6 +148,9 @@ final class TaskAuthorizationChecker {
                     Map.of("organisation", actor.organisation(), "groups", String.join(", ", new TreeSet<>(groups))));
         }
         officials.add(actor.key());
+        if (recused.contains(actor.key())) {
+            reportDeviation(step, activity, "recused", Map.of());
+        }
         if (isParticipant(actor.key())) {
             reportDeviation(step, activity, "own-case", Map.of("organisation", actor.organisation()));
         }

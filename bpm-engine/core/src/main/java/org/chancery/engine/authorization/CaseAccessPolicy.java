@@ -10,12 +10,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.organisation.TaskAssignment;
+import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.task.ActorAuthority;
@@ -32,6 +35,9 @@ import org.operaton.bpm.engine.task.Task;
  * <p>A department sees the cases in which it has or had a task: the applicant's input, its own forms, and other
  * departments' results but not their notes. It sees personal fields only if the form of one of its open tasks shows
  * them.
+ *
+ * <p>While an appeal has an open task, those who may do it see the original case as its applicant does. Those with an
+ * open task in the case that follows an appeal see the appeal's decision and its reasons.
  */
 public final class CaseAccessPolicy {
 
@@ -90,16 +96,59 @@ public final class CaseAccessPolicy {
 
     /** @return empty if the actor may not see the case */
     public Optional<Visibility> visibility(Actor actor, CaseEntity file, CaseRepository cases) {
-        return baseVisibility(actor, file, cases)
+        return findThroughAppeal(actor, file, cases).or(() -> directVisibility(actor, file, cases)
                 .map(visibility -> visibility.allPersonal()
                                 || visibility.knownFields().isEmpty() && !isInvolved(actor, file, cases)
                                 || partyOf(actor, file, cases).isPresent()
                         ? visibility
-                        : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields()));
+                        : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields())));
+    }
+
+    private Optional<Visibility> findThroughAppeal(Actor actor, CaseEntity file, CaseRepository cases) {
+        if (actor.personId().equals(file.applicant())) {
+            return Optional.empty();
+        }
+        if (isReviewer(actor, file, cases)) {
+            Set<String> personal = files.forms(file.definitionId())
+                    .flatMap(form -> form.fields().stream())
+                    .map(FormField::key)
+                    .collect(Collectors.toSet());
+            return Optional.of(new Visibility(false, personal, Optional.empty(), hiddenFromApplicant(file, cases)));
+        }
+        if (file.status() != CaseService.Status.GRANTED) {
+            return Optional.empty();
+        }
+        return new AppealRepository(cases.connection())
+                .find(file.number())
+                .flatMap(AppealRepository.Link::newCase)
+                .filter(newCase -> hasOpenTask(actor, newCase, cases))
+                .map(newCase -> new Visibility(
+                        false,
+                        Set.copyOf(files.process(file.definitionId()).reasonFields()),
+                        Optional.of(visibleFields(Set.of(), file))));
+    }
+
+    /** Returns whether the actor may do an open task in an appeal against this case. */
+    public boolean isReviewer(Actor actor, CaseEntity file, CaseRepository cases) {
+        return (file.status() == CaseService.Status.REFUSED || file.status() == CaseService.Status.GRANTED_IN_PART)
+                && new AppealRepository(cases.connection())
+                        .findAgainst(file.number()).stream().anyMatch(link -> hasOpenTask(actor, link.appeal(), cases));
+    }
+
+    private boolean hasOpenTask(Actor actor, String number, CaseRepository cases) {
+        return cases.findSummary(number)
+                .filter(file -> file.endedAt().isEmpty() && isInvolved(actor, file, cases))
+                .filter(file -> !EngineTransaction.of(cases.connection()).isOwnCase(file, actor.personId()))
+                .filter(file -> !shownByOpenTasks(actor, file).isEmpty())
+                .isPresent();
     }
 
     /** Returns the visibility without the personal fields granted by open tasks, which are slow to determine. */
     public Optional<Visibility> baseVisibility(Actor actor, CaseEntity file, CaseRepository cases) {
+        return findThroughAppeal(actor, file, cases).or(() -> directVisibility(actor, file, cases));
+    }
+
+    private Optional<Visibility> directVisibility(Actor actor, CaseEntity file, CaseRepository cases) {
         Optional<String> party = partyOf(actor, file, cases);
         if (party.isPresent()) {
             Set<String> personal = personalFieldsOf(party.get()::equals, file);

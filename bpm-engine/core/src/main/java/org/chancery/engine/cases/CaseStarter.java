@@ -150,6 +150,9 @@ public final class CaseStarter {
     }
 
     private FormSchema startForm(ProcessDefinition definition) {
+        if (models.files().process(definition.getId()).reviewsAppeals()) {
+            throw new NotPermitted("appeal.no-decision", Map.of());
+        }
         return models.files()
                 .process(definition.getId())
                 .startForm()

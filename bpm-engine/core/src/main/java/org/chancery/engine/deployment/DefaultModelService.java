@@ -74,8 +74,16 @@ public final class DefaultModelService implements DeployedModels {
                 .toList();
     }
 
+    /** Returns the current version of the process that reviews appeals; of several, the first by key. */
+    public Optional<ProcessDefinition> findAppealProcess() {
+        return list(repository.createProcessDefinitionQuery().withoutTenantId().latestVersion().active()).stream()
+                .filter(definition -> files.process(definition.getId()).reviewsAppeals())
+                .min(Comparator.comparing(ProcessDefinition::getKey));
+    }
+
     private Optional<Service> toService(ProcessDefinition definition) {
-        return files.process(definition.getId()).startForm().map(form -> {
+        ProcessMetadata process = files.process(definition.getId());
+        return process.startForm().filter(form -> !process.reviewsAppeals()).map(form -> {
             Map<String, String> titles = new HashMap<>();
             Map<String, String> summaries = new HashMap<>();
             BUNDLE_SUFFIXES.keySet().forEach(language -> {

@@ -32,7 +32,8 @@ import org.chancery.engine.spi.privacy.JointSubjectKey;
 
 /**
  * Stores the documents of cases. The applicant may open all but those of parties, and a party only their own. Staff may
- * open their own organisation's documents, and the applicant's and parties' if the {@link DocumentAccessPolicy} allows it. Other viewers may open none.
+ * open their own organisation's documents, and the applicant's and parties' if the {@link DocumentAccessPolicy} allows it. 
+ * The reviewer of an appeal may open what the applicant may. Other viewers may open none.
  */
 record CaseDocumentStore(
         DocumentContext context,
@@ -82,8 +83,8 @@ record CaseDocumentStore(
             return row.toRedactedDocument(State.WITHDRAWN);
         }
         boolean visible = viewer.isParticipant(row.by())
-                ? viewer.is(row.by()) || canInspect
-                : viewer.isApplicant() || row.isFromOrganisationOf(viewer);
+                ? viewer.is(row.by()) || canInspect || viewer.reviewer() && row.by().equals(viewer.file().applicant())
+                : viewer.isApplicant() || viewer.reviewer() || row.isFromOrganisationOf(viewer);
         if (!visible) {
             return row.toRedactedDocument(State.HIDDEN);
         }
@@ -98,6 +99,30 @@ record CaseDocumentStore(
     String attach(Actor actor, String number, String name, byte[] content, Set<String> about) {
         Actor owner = context.transactions().run(connection -> ownerOfUpload(connection, actor, number));
         return quota.runSerially(owner.personId(), () -> store(actor, owner, number, name, content, about));
+    }
+
+    /** See {@link DefaultDocumentService#copyApplicantDocuments}. */
+    void copyApplicantDocuments(String from, String to, DisclosureGate gate) {
+        CaseEntity source = context.transactions()
+                .run(connection -> new CaseRepository(connection).findByNumber(from))
+                .orElseThrow();
+        Actor owner = new Actor(source.applicant(), source.org(), Set.of(Actor.Role.APPLICANT), Set.of());
+        Actor office = new Actor(Actor.NO_APPLICANT, "", Set.of(), Set.of());
+        List<DocumentRow> rows = context.transactions().run(connection -> {
+            context.requireViewer(connection, owner, from); // it may be archived
+            return DocumentRow.findByCase(connection, from);
+        });
+        for (DocumentRow row : rows) {
+            if (row.by().equals(owner.personId()) && !row.withdrawn()) {
+                try {
+                    Content content = gate.disclose(session -> content(owner, from, row.id(), session));
+                    quota.runSerially(
+                            owner.personId(), () -> store(office, owner, to, content.name(), content.bytes(), Set.of()));
+                } catch (AlreadyDone | NotPermitted | EngineException.NotFound | EngineException.InvalidInput skipped) {
+                    // It is there already or was erased, or the case does not accept it. Staff can ask for it.
+                }
+            }
+        }
     }
 
     /** What a counter clerk adds right after applying belongs to the applicant. The record still names the clerk. */

@@ -11,9 +11,10 @@ import org.chancery.engine.spi.cases.CaseEntity;
  * A user and a case that they may see.
  *
  * @param staff whether their department has or had a task in the case; never true for the applicant or a party
+ * @param reviewer whether they have an open task in an appeal against the case
  * @param parties the person id of each party that has joined, by name
  */
-record CaseViewer(Actor actor, CaseEntity file, Visibility visibility, boolean staff, Map<String, String> parties) {
+record CaseViewer(Actor actor, CaseEntity file, Visibility visibility, boolean staff, boolean reviewer, Map<String, String> parties) {
 
     boolean isApplicant() {
         return is(file.applicant());

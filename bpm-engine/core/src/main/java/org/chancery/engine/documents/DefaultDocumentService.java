@@ -74,6 +74,11 @@ public final class DefaultDocumentService implements DocumentService {
         return new DefaultStandardActionService(context, comments, tasks, calendar);
     }
 
+    /** Copies the applicant's documents into another of their cases, as far as it accepts them. Safe to repeat. */
+    public void copyApplicantDocuments(String from, String to) {
+        documents.copyApplicantDocuments(from, to, disclosures);
+    }
+
     @Override
     public Optional<Draft> findDraft(Actor actor, String taskId) {
         return drafts.find(actor, taskId);

@@ -47,6 +47,7 @@ record DocumentContext(
                                 file,
                                 visibility,
                                 isStaff(connection, actor, file),
+                                rights.isReviewer(actor, file, cases),
                                 new PartyRepository(connection).findJoined(number))));
     }
 

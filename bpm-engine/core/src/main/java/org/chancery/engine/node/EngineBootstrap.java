@@ -24,6 +24,7 @@ import org.chancery.engine.api.account.OrganisationService;
 import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.bundle.ServiceTaskHandler;
+import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.cases.ApplicationDraftService;
 import org.chancery.engine.api.cases.CaseCertificationService;
 import org.chancery.engine.api.cases.CaseService;
@@ -42,6 +43,8 @@ import org.chancery.engine.api.task.InboxService;
 import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.api.transparency.PublicCaseService;
+import org.chancery.engine.appeal.CaseReopener;
+import org.chancery.engine.appeal.DefaultAppealService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.cases.CaseGroupRecorder;
 import org.chancery.engine.cases.CaseLifecycleListener;
@@ -411,7 +414,7 @@ public final class EngineBootstrap {
                 deployer,
                 cases,
                 tasks);
-        registerCasework(context, rights, prefetcher);
+        registerCasework(context, rights, input, prefetcher);
         registerProcessAdmin(context, certifications);
         TotalsPublisher totals = new TotalsPublisher(transactions, config.officeClock());
         if (!context.isSandbox()) {
@@ -450,7 +453,7 @@ public final class EngineBootstrap {
                 .run(main -> LookupExtension.isListed(main, source, key));
     }
 
-    private void registerCasework(EngineComponents c, CaseAccessPolicy rights, CachePrefetcher prefetcher) {
+    private void registerCasework(EngineComponents c, CaseAccessPolicy rights, FormInputValidator input, CachePrefetcher prefetcher) {
         TransactionRunner transactions = c.transactions();
         DeploymentResourceCache files = c.models().files();
         var organisation = new DefaultOrganisationService(transactions, shard, c.tasks(), c.models(), c.clock());
@@ -477,6 +480,8 @@ public final class EngineBootstrap {
         var applicationDrafts = documents.applicationDrafts();
         c.services().register(ApplicationDraftService.class, applicationDrafts);
         c.leaderTasks().add(applicationDrafts::eraseExpired);
+        c.services().register(AppealService.class, new DefaultAppealService(c, input));
+        c.leaderTasks().add(new CaseReopener(c, input, documents));
         c.services().register(SlaService.class, sla, CrossShardSlaService.class);
         c.services().register(LoginService.class, logins, CrossShardLoginService.class);
         var accountChanges = new AccountTransactions(transactions, keys, c.clock());

@@ -71,6 +71,9 @@ public final class ProcessMetadataParser implements ProcessParser {
     /** Extension property of the process, see {@link ProcessMetadata#openedBy}. */
     static final String OPENED_BY = "openedBy";
 
+    /** Extension property of the process, see {@link ProcessMetadata#reviewsAppeals}. */
+    static final String REVIEWS_APPEALS = "reviewsAppeals";
+
     /** Extension property of the process: an {@link AssuranceLevel} in lower case. */
     static final String ASSURANCE = "assurance";
 
@@ -182,6 +185,7 @@ public final class ProcessMetadataParser implements ProcessParser {
                         .filter(provision -> !provision.isEmpty())
                         .toList(),
                 start.isEmpty() && declaresExOfficio(process),
+                start.isPresent() && BpmnDom.property(process, REVIEWS_APPEALS).equals(Optional.of("true")),
                 parseAssurance(process));
     }
 

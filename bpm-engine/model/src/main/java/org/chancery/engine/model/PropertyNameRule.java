@@ -31,6 +31,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ProcessMetadataParser.SHARD,
             ProcessMetadataParser.RETENTION_DAYS,
             ProcessMetadataParser.OPENED_BY,
+            ProcessMetadataParser.REVIEWS_APPEALS,
             ProcessMetadataParser.ASSURANCE,
             ProcessMetadataParser.PAYOUT,
             ProcessMetadataParser.EX_OFFICIO);

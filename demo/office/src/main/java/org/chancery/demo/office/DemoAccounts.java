@@ -67,6 +67,7 @@ public final class DemoAccounts {
             clerk("land", "杨帆", "Yang Fan", "land"),
             clerk("land2", "朱琳", "Zhu Lin", "land"),
             clerk("archivist", "秦川", "Qin Chuan", "archive"),
+            clerk("reviewer", "郑平", "Zheng Ping", "justice"),
             clerk("judge", "包正", "Bao Zheng", "court"),
             new DemoUser("policy", "冯洁", "Feng Jie", "policy", Role.CLERK, Set.of("policy", "policy-secrecy")),
             new DemoUser("policy2", "蒋毅", "Jiang Yi", "policy", Role.CLERK, Set.of("policy-legal", "policy-head")),

@@ -26,6 +26,7 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.cases.ApplicationDraftService;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.Engine;
@@ -42,7 +43,11 @@ public class ApplicationFormView extends AbstractConsoleView
     /** A draft keeps its idempotency key, so that it is sent once even from two devices. No field has this name. */
     private static final String DRAFT_KEY = "$idempotencyKey";
 
+    /** The query parameter that names the case whose answers fill the form. */
+    private static final String AGAIN_PARAMETER = "again";
+
     private static final String DRAFT_STEP = "$step";
+    private static final String DRAFT_EARLIER_CASE = "$earlierCase";
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;
@@ -53,6 +58,10 @@ public class ApplicationFormView extends AbstractConsoleView
     private transient ApplicationSubmitter submitter;
     private transient Location location;
     private transient Optional<String> draftKey = Optional.empty();
+
+    /** The case whose answers fill the form. */
+    private transient Optional<String> earlierCase = Optional.empty();
+
     private int firstStep;
     private ApplicationWizard form;
 
@@ -70,6 +79,7 @@ public class ApplicationFormView extends AbstractConsoleView
         Location anyStep = new Location(event.getLocation().getPath(), parameters.excluding(STEP_PARAMETER));
         if (location == null || !location.getPathWithQueryParameters().equals(anyStep.getPathWithQueryParameters())) {
             submitter = ApplicationSubmitter.of(engine, event, key);
+            earlierCase = parameters.getSingleParameter(AGAIN_PARAMETER).filter(number -> submitter.isForSelf());
             open(key);
             location = anyStep;
         }
@@ -89,9 +99,14 @@ public class ApplicationFormView extends AbstractConsoleView
         setPageTitle(title);
         steps = new ApplicationSteps(
                 engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
-        Optional<ApplicationDraftService.Draft> draft = findDraft();
+        Optional<ApplicationDraftService.Draft> draft = findDraft()
+                .filter(saved -> earlierCase.isEmpty() || earlierCase.get().equals(saved.values().get(DRAFT_EARLIER_CASE)));
         Map<String, Object> values = AccountPrefill.fill(steps.schema(), submitter.accountValues());
+        earlierCase.ifPresent(number -> values.putAll(steps.withoutFiles(appeals().answers(CurrentUser.actor(), number))));
         draft.ifPresent(saved -> values.putAll(saved.values()));
+        if (values.remove(DRAFT_EARLIER_CASE) instanceof String number) {
+            earlierCase = Optional.of(number);
+        }
         draftKey = Optional.ofNullable((String) values.remove(DRAFT_KEY));
         firstStep = values.remove(DRAFT_STEP) instanceof Integer step ? step : 0;
         form = new ApplicationWizard(errors, steps, values, texts.get(service.definitionId(), getLocale()), this);
@@ -104,6 +119,7 @@ public class ApplicationFormView extends AbstractConsoleView
         add(Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back"), new H1(title));
         submitter.banner().ifPresent(this::add);
         draft.ifPresent(saved -> add(Widgets.hint(t("apply.resumed"))));
+        earlierCase.ifPresent(number -> add(Widgets.hint(t("apply.again", number))));
         try {
             submitter.requireEligible(texts.outline(service.definitionId()).assurance(), clock.instant());
             add(form, Widgets.hint(t("apply.lead")));
@@ -135,6 +151,7 @@ public class ApplicationFormView extends AbstractConsoleView
             form.clearStoredInput();
             throw sentWithOtherAnswers;
         }
+        earlierCase.ifPresent(earlier -> appeals().continueWith(CurrentUser.actor(), earlier, number));
         deleteDraft(key);
         // A reload during the upload must lead to the confirmation.
         form.clearStoredInput();
@@ -158,6 +175,7 @@ public class ApplicationFormView extends AbstractConsoleView
         Map<String, Object> saved = steps.withoutFiles(values);
         saved.put(DRAFT_KEY, draftKey.orElseGet(form::idempotencyKey));
         saved.put(DRAFT_STEP, step);
+        earlierCase.ifPresent(number -> saved.put(DRAFT_EARLIER_CASE, number));
         drafts().save(CurrentUser.actor(), service.key(), saved);
         form.clearStoredInput();
         UI.getCurrent().navigate(CaseListView.class);
@@ -181,6 +199,10 @@ public class ApplicationFormView extends AbstractConsoleView
         return drafts().list(CurrentUser.actor()).stream()
                 .filter(draft -> draft.service().equals(service.key()))
                 .findFirst();
+    }
+
+    private AppealService appeals() {
+        return engine.service(AppealService.class);
     }
 
     private ApplicationDraftService drafts() {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.chancery.console.form.CaseFieldsPanel;
 import org.chancery.console.shell.CaseStatusTag;
 import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.model.ServiceOutline;
@@ -89,8 +90,9 @@ class CaseOutcomePanel extends Section {
     }
 
     private void addAdvice(String key, Map<String, String> pack) {
-        details.add(
+        details.add(Widgets.box(
+                "advice-" + key,
                 new H3(getTranslation("case." + key)),
-                new Paragraph(pack.getOrDefault(key, getTranslation("case." + key + ".text"))));
+                new Paragraph(pack.getOrDefault(key, getTranslation("case." + key + ".text")))));
     }
 }

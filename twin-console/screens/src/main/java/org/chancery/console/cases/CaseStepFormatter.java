@@ -40,6 +40,8 @@ record CaseStepFormatter(
             "delegated",
             "stood-in",
             "filed-on-behalf",
+            "reopened",
+            "applied-again",
             "application-withdrawn",
             "party-joined",
             "invitation-replaced",

@@ -127,7 +127,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.documentPanels = documentPanels;
         this.certificationPanel = new CertificationPanel(time);
         this.modulePanels = Stream.concat(
-                        Stream.of(documentPanels.requestAnswerPanel()),
+                        Stream.of(documentPanels.requestAnswerPanel(), new AppealPanel(engine, texts, time, errors)),
                         EngineModules.withoutPending(modules).stream().flatMap(module -> module.casePanels().stream()))
                 .toList();
         this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);

@@ -79,6 +79,7 @@ class TaskPanel extends Div {
             add(Widgets.box("task-single", about, work, tabs));
         }
         if (!task.caseNumber().isEmpty()) {
+            summary.addComponentAsFirst(context.appealPanel(task.caseNumber()));
             summary.add(context.modulePanels(task.caseNumber()));
             context.addCaseTabs(tabs, task.caseNumber());
         }

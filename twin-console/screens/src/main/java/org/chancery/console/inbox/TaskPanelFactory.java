@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.cases.AppealPanel;
 import org.chancery.console.cases.CaseProgressPanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.organisation.OrganisationViewContext;
@@ -78,6 +79,10 @@ public final class TaskPanelFactory {
                 task.id(),
                 step -> texts.findElementName(task.definitionId(), step, locale).orElse(step),
                 onTaskEnded);
+    }
+
+    Component appealPanel(String caseNumber) {
+        return new AppealPanel(engine, texts, time, errors).showOrigin(caseNumber);
     }
 
     List<Component> modulePanels(String caseNumber) {

@@ -21,3 +21,21 @@ create table CH_TASK_REQUEST (
     primary key (CASE_NUMBER_, NUMBER_)
 );
 create index CH_TASK_REQUEST_TASK on CH_TASK_REQUEST (TASK_ID_);
+
+-- Links an appeal to the case that it challenges, and to the case that follows it. ATTEMPT_ counts within the original.
+create table CH_APPEAL (
+    APPEAL_ varchar(64) not null,
+    ORIGINAL_ varchar(64) not null,
+    ATTEMPT_ integer not null,
+    NEW_CASE_ varchar(64),
+    primary key (APPEAL_)
+);
+create index CH_APPEAL_ORIGINAL on CH_APPEAL (ORIGINAL_);
+create index CH_APPEAL_NEW_CASE on CH_APPEAL (NEW_CASE_);
+
+-- Who had taken part in the original case when the appeal was lodged.
+create table CH_APPEAL_RECUSAL (
+    APPEAL_ varchar(64) not null,
+    PERSON_ID_ varchar(64) not null,
+    primary key (APPEAL_, PERSON_ID_)
+);

@@ -40,6 +40,7 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param openedBy the keys of the services whose cases may open this one
  * @param legalBasis the provisions in the property {@code legalBasis} of the process itself
  * @param exOfficio whether the office starts cases on its own initiative
+ * @param reviewsAppeals whether its cases are appeals against the decisions of other services
  * @param assurance what it demands of its applicant and parties
  */
 public record ProcessMetadata(
@@ -68,6 +69,7 @@ public record ProcessMetadata(
         Set<String> openedBy,
         List<String> legalBasis,
         boolean exOfficio,
+        boolean reviewsAppeals,
         AssuranceRequirement assurance) {
 
     /** A sequence flow between two elements. */
