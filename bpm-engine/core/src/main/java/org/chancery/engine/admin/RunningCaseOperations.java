@@ -38,6 +38,9 @@ record RunningCaseOperations(ProcessEngine engine) {
         if (OwnCaseCheck.isOwnCase(connection, file, operation.actor().personId())) {
             throw new NotPermitted("operation.own-case", Map.of());
         }
+        if (OwnCaseCheck.isRecused(connection, number, operation.actor().personId())) {
+            throw new NotPermitted("appeal.recused", Map.of());
+        }
         ExecutionEntity root = root(file);
         if (root == null) {
             throw new AlreadyDone("operation.ended", Map.of());

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.model.TemplateDescriptor;
 import org.chancery.engine.persistence.AppealRepository;
@@ -25,6 +25,7 @@ import org.chancery.engine.spi.scenario.SentenceWording;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.engine.spi.template.TemplateTask;
+import org.chancery.engine.task.OwnCaseCheck;
 
 /** Provides the steps of a process that reviews appeals, and keeps the original case's staff out of it (回避). */
 public final class AppealsModule implements TemplateExtension, CaseExtension, DeploymentExtension, ScenarioExtension {
@@ -70,7 +71,7 @@ public final class AppealsModule implements TemplateExtension, CaseExtension, De
         EngineTransaction transaction = EngineTransaction.of(database);
         return appeals.find(subject.number())
                 .filter(link -> !subject.applicant().equals(user.personId()))
-                .filter(link -> appeals.isRecused(link.appeal(), user.personId())
+                .filter(link -> OwnCaseCheck.isRecused(database, link.appeal(), user.personId())
                         || transaction.cases().findSummary(link.original()).stream()
                                 .flatMap(original -> transaction.history().findParticipants(original.rootId()).stream())
                                 .anyMatch(participant -> user.personId().equals(participant.person())))

@@ -2,6 +2,7 @@ package org.chancery.engine.task;
 
 import java.sql.Connection;
 import java.util.Set;
+import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 
@@ -19,5 +20,17 @@ public final class OwnCaseCheck {
                         .findPrivateAccount(employee)
                         .filter(participants::contains)
                         .isPresent();
+    }
+
+    /** Returns whether the case is an appeal, and the employee had taken part in the original when it was lodged. */
+    public static boolean isRecused(Connection connection, String caseNumber, String employee) {
+        AppealRepository appeals = new AppealRepository(connection);
+        return appeals.find(caseNumber).isPresent()
+                && (appeals.isRecused(caseNumber, employee)
+                        || TaskAuthorizationSession.current()
+                                .accounts()
+                                .findPrivateAccount(employee)
+                                .filter(account -> appeals.isRecused(caseNumber, account))
+                                .isPresent());
     }
 }
