@@ -120,7 +120,9 @@ class ShardedAppealIT {
     void archivedCaseIsReviewedAndReopenedInItsOwnShard() {
         String original = refuseAndAppeal("3101");
         String appeal = appealAgainst(original).number();
-        assertThat(engine.tasks().inbox(AMR_LI, appeal)).isEmpty();
+        String task = engine.tasks().inbox(AMR_WANG, appeal).getFirst().id();
+        assertThatThrownBy(() -> engine.tasks().claim(AMR_LI, task))
+                .isInstanceOfSatisfying(EngineException.class, error -> assertThat(error.code()).isEqualTo("appeal.recused"));
         assertThat(engine.cases().view(AMR_WANG, original).fields()).anyMatch(field -> field.value().equals(Optional.of("1 Poplar Road")));
 
         complete(AMR_WANG, appeal);

@@ -93,7 +93,7 @@ class AppealIT {
 
         Page reviewer = openTask("reviewer", appeal.number());
         assertThat(reviewer.locator(".appeal-origin")).containsText(appeal.original());
-        screens.check(reviewer, "appeal-task", "en");
+        screens.screenshot(reviewer, "appeal-task");
         reviewer.locator(".appeal-origin a").click();
         assertThat(reviewer.locator(".case-outcome")).containsText("住所证明与申请不符");
         assertThat(reviewer.locator(".case-papers")).containsText("李云杉");

@@ -188,6 +188,9 @@ final class CaseReplayer {
             case "party-joined" -> assignments.checkJoin(step);
             case "filed-on-behalf" -> assignments.checkFiling(step, step.leaf() == firstLeaf);
             case "reopened" -> assignments.checkReopening(step, step.leaf() == firstLeaf);
+            case "applied-again" -> {
+                // The new case is another one, so there is nothing to check in this.
+            }
             case "recused" -> assignments.recordRecusal(step);
             case "request-opened" -> actions.checkRequest(step);
             case "request-closed" -> actions.checkAnswer(step);
