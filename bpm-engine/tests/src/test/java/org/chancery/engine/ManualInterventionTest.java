@@ -287,7 +287,7 @@ class ManualInterventionTest {
         String plain = fixture.submitAndRunJobs();
         String restarted = fixture.submitAndRunJobs();
         operations.restart(OPERATOR, restarted, List.of("review"), REASON);
-        fixture.deploy(BPMN.replace("Letter", "Newer letter"));
+        fixture.deploy(BPMN.replace("\"pay\"", "\"transfer\"")); // a step is gone, so it is not approved
         fixture.awaitBatch(
                 fixture.startBatch(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of()))));
         fixture.deploy(BPMN.replace("Letter", "Newest letter"));
@@ -428,9 +428,12 @@ class ManualInterventionTest {
                 "task.four-eyes-modification", () -> operations.restart(both, number, List.of("confirm"), REASON));
 
         fixture.deploy(BPMN.replace("\"review\"", "\"examine\""));
-        String id = fixture.startBatch(operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of())));
+        DryRun refused = operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of()));
+        String id = fixture.startBatch(
+                new DryRun(refused.request(), List.of(new ProcessAdminService.Item("main", number, number)), 0));
         fixture.awaitBatch(id);
         assertThat(operations.failures(OPERATOR, id))
+                .isEqualTo(refused.refused())
                 .containsExactly(new Failure(number, "operation.loses-four-eyes-history", "review"));
 
         fixture.deploy(BPMN.replace("Letter", "Newer letter"));

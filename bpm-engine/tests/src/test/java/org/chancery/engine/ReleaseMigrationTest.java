@@ -1,5 +1,6 @@
 package org.chancery.engine;
 
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.ANALYST;
 import static org.chancery.engine.fixtures.TestActors.AUDITOR;
@@ -15,11 +16,11 @@ import org.chancery.engine.api.workbench.ReleaseService.Terms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that witnesses also report a migration caused by a release, and that it is recorded like any other. */
+/** Tests that witnesses accept a migration that a release has approved. */
 class ReleaseMigrationTest {
 
     @Test
-    void migrationStartsAfterARestartAndIsRecordedWithTwoBatches(@TempDir Path directory) throws InterruptedException {
+    void migrationStartsAfterARestartAndLeavesNothingToRecord(@TempDir Path directory) throws InterruptedException {
         try (ProcessAdminFixture fixture = new ProcessAdminFixture(directory)) {
             String number = fixture.submitAndRunJobs();
             ReleaseWorkflowFixture releaseDriver = new ReleaseWorkflowFixture(fixture.engine, "letter");
@@ -46,14 +47,12 @@ class ReleaseMigrationTest {
             ReleaseService releases = fixture.engine.service(ReleaseService.class);
             LicenceNodeFixture.awaitCondition(
                     "it is migrated", () -> releases.progress(AUDITOR, id).done() == 1);
-            assertThat(fixture.conformanceFindings()).hasSize(1);
+            assertThat(fixture.conformanceFindings()).isEmpty();
 
-            fixture.recordDeviations(
+            Request proposal = Request.proposal(
                     fixture.batch(releases.progress(AUDITOR, id).batches().getFirst()));
-
-            assertThat(fixture.engine.certifications().get(AUDITOR, number).findings())
-                    .singleElement()
-                    .matches(finding -> finding.recorded().isPresent());
+            assertThat(fixture.operations().dryRun(AUDITOR, proposal).items()).isEmpty();
+            assertThat(fixture.engine.certifications().get(AUDITOR, number).findings()).isEmpty();
         }
     }
 }

@@ -70,7 +70,7 @@ final class ReleaseNodeFixture implements AutoCloseable {
         LicenceNodeFixture.await(shard, EngineAvailability.OPEN);
     }
 
-    /** Asserts that the rows match the ledgers and that migrations are the only findings, then stops. */
+    /** Asserts that the rows match the ledgers and that the witnesses find nothing, then stops. */
     @Override
     public void close() {
         try (ShardedEngine stopping = engine) {
@@ -82,11 +82,7 @@ final class ReleaseNodeFixture implements AutoCloseable {
                                 .flatMap(leaf ->
                                         checker.check(leaf.index(), one.ledger().record(leaf)).stream())
                                 .filter(finding -> !(finding instanceof ConformanceFinding.Conformant)))
-                        .allSatisfy(finding -> assertThat(finding)
-                                .isInstanceOfSatisfying(
-                                        ConformanceFinding.Deviation.class,
-                                        deviation -> assertThat(deviation.reason())
-                                                .startsWith("The case was migrated manually")));
+                        .isEmpty();
             }
         }
     }

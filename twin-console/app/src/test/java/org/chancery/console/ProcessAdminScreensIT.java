@@ -191,6 +191,8 @@ class ProcessAdminScreensIT {
         page.locator("#map-register").selectOption("examine");
         button("预览：试运行").click();
         assertThat(page.locator(".dry-count")).hasText("1");
+        assertThat(page.locator(".act")).containsText("其付款不会发出");
+        assertThat(page.locator(".act")).containsText("此对应关系未经发布审批");
         confirm("MODEL_CORRECTED");
         assertThat(page.locator(".act [role=alert]")).containsText("不可撤销");
         page.locator("#act-word").fill("迁移");

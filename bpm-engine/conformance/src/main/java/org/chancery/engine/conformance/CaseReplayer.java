@@ -197,15 +197,18 @@ final class CaseReplayer {
                                         models, deployments, feel, variables, recordState, findings)
                                 .check(step, scope));
             case "modified", "migrated", "moved" -> {
-                if (!new InterventionChecker(state, recordState, models, findings).check(step)) {
+                if (!new InterventionChecker(state, recordState, models, deployments, findings).check(step)) {
                     stopCheckingFrom(step.leaf());
                 }
             }
             default -> {
                 if (InterventionChecker.ADMIN_TRANSITIONS.contains(step.type())) {
                     InterventionChecker.requireRole(step, recordState, findings);
+                    recordState.claimsApprovedMigration |= step.type().equals("version-changed")
+                            && Boolean.TRUE.equals(step.members().get("approved"));
                     if (step.type().equals("edited")) {
                         variables.onEdited();
+                        state.changed = true;
                     }
                 } else if (!NON_FLOW_TRANSITIONS.contains(step.type()) && !MODULE_TRANSITIONS.contains(step.type())) {
                     findings.addUnchecked(step, step.element(), "element-kind", Set.of(step.type()));
@@ -480,6 +483,7 @@ final class CaseReplayer {
     private void endActivity(RecordStep step, ReplayedActivity activity) {
         new ActivityEndChecker(state, recordState, timers, assignments, instances(), findings).check(step, activity);
         state.end(activity);
+        activity.scope.process().completed.add(activity.node.id());
         withdrawals.onCompleted(activity);
         variables.onActivityEnded(activity);
         new OutgoingFlowTracker(state, recordState, feel, findings).onActivityEnded(step, activity);

@@ -1,5 +1,7 @@
 package org.chancery.engine.conformance;
 
+import org.chancery.engine.spi.conformance.ModuleChecker;
+import java.util.TreeMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -8,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Tracks where each process and decision first appears in the log: its deployment, or a case that uses it without one.
- * Entries after a step do not affect that step, so a later replay gives the same result.
+ * Also tracks the migrations that releases have approved. Entries after a step do not affect that step, so a later replay gives the same result.
  */
 final class DeploymentTracker {
 
@@ -74,6 +76,12 @@ final class DeploymentTracker {
 
     private final PostdatedDeploymentTracker postdated = new PostdatedDeploymentTracker();
 
+    /** @param renamed the new id of each element that does not keep its own */
+    private record ApprovedMapping(long leaf, Map<String, String> renamed) {}
+
+    /** By process key, old version and new version. The first approval counts. */
+    private final Map<String, ApprovedMapping> mappings = new LinkedHashMap<>();
+
     private static Position positionOf(RecordStep step) {
         return new Position(step.leaf(), step.number(), step.at());
     }
@@ -95,6 +103,32 @@ final class DeploymentTracker {
                 .filter(model -> !decision.isEmpty())
                 .map(model -> new ModelRef(decision, model.version(), model.hash()))
                 .ifPresent(model -> decisions.register(model, positionOf(step)));
+    }
+
+    /** An approval counts only if it is public, so that anyone can compare it with its release. */
+    static boolean isMigrationApproval(RecordStep step) {
+        return step.type().equals("migration-approved")
+                && step.caseName().isEmpty()
+                && step.text(ModuleChecker.Event.PUBLIC).equals("whole");
+    }
+
+    void recordMigrationApproval(RecordStep step) {
+        Map<String, String> renamed = new TreeMap<>();
+        step.object("renamed").forEach((from, to) -> renamed.put(from, String.valueOf(to)));
+        mappings.putIfAbsent(
+                mappingKey(step.text("service"), step.members().get("from"), step.members().get("to")),
+                new ApprovedMapping(step.leaf(), renamed));
+    }
+
+    /** Returns the renamed elements of the migration between two versions, if an earlier entry has approved one. */
+    Optional<Map<String, String>> findApprovedMapping(ModelRef from, ModelRef to, RecordStep step) {
+        return Optional.ofNullable(mappings.get(mappingKey(from.key(), from.version(), to.version())))
+                .filter(mapping -> mapping.leaf() < step.leaf())
+                .map(ApprovedMapping::renamed);
+    }
+
+    private static String mappingKey(String process, Object from, Object to) {
+        return process + " " + from + " " + to;
     }
 
     /** Treats an undeployed model as known from this step on. */
@@ -160,6 +194,11 @@ final class DeploymentTracker {
         decisions.write(out);
         assumed.write(out);
         postdated.write(out);
+        out.writeLong(mappings.size());
+        mappings.forEach((key, mapping) -> {
+            out.writeString(key).writeLong(mapping.leaf()).writeLong(mapping.renamed().size());
+            mapping.renamed().forEach((from, to) -> out.writeString(from).writeString(to));
+        });
     }
 
     void read(CheckerStateReader in) {
@@ -167,5 +206,12 @@ final class DeploymentTracker {
         decisions.read(in);
         assumed.read(in);
         postdated.read(in);
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
+            Map<String, String> renamed = new TreeMap<>();
+            mappings.put(in.readString(), new ApprovedMapping(in.readLong(), renamed));
+            for (int pairs = in.readInt(); pairs > 0; pairs--) {
+                renamed.put(in.readString(), in.readString());
+            }
+        }
     }
 }

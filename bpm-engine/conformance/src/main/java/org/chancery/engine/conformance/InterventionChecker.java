@@ -10,8 +10,9 @@ import org.chancery.engine.conformance.ProcessNode.Kind;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 
 /**
- * Checks modifications and migrations by administrators and process operators. Each is one deviation, which must be
- * recorded like any other. Its effects in the same record are checked against its instructions, and normal checking
+ * Checks modifications and migrations by administrators and process operators. Unless it is an approved migration, each
+ * is one deviation, which must be recorded like any other.
+ * Its effects in the same record are checked against its instructions, and normal checking
  * then resumes.
  */
 final class InterventionChecker {
@@ -33,13 +34,16 @@ final class InterventionChecker {
     private final ReplayedCaseState state;
     private final RecordCheckState recordState;
     private final VerifiedModelCache models;
+    private final DeploymentTracker deployments;
     private final FindingCollector findings;
 
     InterventionChecker(
             ReplayedCaseState state,
             RecordCheckState recordState,
             VerifiedModelCache models,
+            DeploymentTracker deployments,
             FindingCollector findings) {
+        this.deployments = deployments;
         this.state = state;
         this.recordState = recordState;
         this.models = models;
@@ -68,7 +72,7 @@ final class InterventionChecker {
                 : checkMigration(step, process.get());
     }
 
-    /** An analyst may migrate if the record identifies the release and its two users. It is still a deviation. */
+    /** An analyst may migrate if the record identifies the release and its two users. */
     static void requireRole(RecordStep step, RecordCheckState recordState, FindingCollector findings) {
         boolean released = RELEASE_TRANSITIONS.contains(step.type()) && hasReleaseApproval(step);
         recordState.releaseApproved |= released;
@@ -96,6 +100,7 @@ final class InterventionChecker {
                 "modified",
                 Map.of("cancelled", format(modification.cancelled()), "begun", format(modification.startedElements())));
         modification.cancelWaiting(state);
+        state.changed = true;
         register(modification);
         return true;
     }
@@ -117,10 +122,22 @@ final class InterventionChecker {
                     Map.of("told", RecordedValues.format(from.get("model")), "expected", before.hash()));
         }
         Optional<ProcessModel> target = models.process(to);
+        Optional<MigrationApprovalChecker> claim = target.filter(any -> recordState.claimsApprovedMigration)
+                .map(model -> new MigrationApprovalChecker(step, process, model, to, deployments));
+        boolean released = claim.filter(MigrationApprovalChecker::isReleased).isPresent();
+        boolean equivalent = !released
+                && !state.changed
+                && claim.filter(MigrationApprovalChecker::skipsNothing).isPresent();
         Optional<ReplayedMigration> migration = target.map(model -> {
             Map<String, String> elements = validMappings(step, process.model, model);
             return new ReplayedMigration(step, process, model, to, elements);
         });
+        boolean approved = (released || equivalent) && migration.orElseThrow().keepsOpenSteps();
+        state.changed |= released || !approved;
+        if (approved) {
+            register(migration.orElseThrow());
+            return true;
+        }
         findings.addDeviation(
                 step,
                 step.element(),

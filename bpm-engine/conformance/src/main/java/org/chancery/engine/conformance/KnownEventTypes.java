@@ -19,7 +19,7 @@ public final class KnownEventTypes {
             erased deployed deployment-refused model-draft-begun model-draft-taken-over model-draft-discarded
             model-draft-saved model-draft-named model-draft-commented model-comment-resolved release-proposed
             release-approved release-in-force release-returned release-revoked release-failed release-withdrawn
-            release-rule-applied enrolled placed department-saved department-removed position-saved position-removed
+            release-rule-applied migration-approved enrolled placed department-saved department-removed position-saved position-removed
             substitution-set substitution-ended logins account-changed passkey-added passkey-removed delays-notified
             access-logs-expired
             cases-archived notifications-read notifications-taken notifications-settled contact-offered contact-code-missed

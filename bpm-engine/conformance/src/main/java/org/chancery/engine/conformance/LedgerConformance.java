@@ -162,6 +162,8 @@ public final class LedgerConformance {
                 erasures.apply(step).ifPresent(found::add);
             } else if (ParsedEntry.isDeployment(step)) {
                 deployments.recordDeployment(times.correct(step));
+            } else if (DeploymentTracker.isMigrationApproval(step)) {
+                deployments.recordMigrationApproval(step);
             } else if (ParsedEntry.isCaseStep(step)) {
                 affected.get(step.caseName()).apply(step);
             } else if (!KnownEventTypes.ALL.contains(step.type())) {

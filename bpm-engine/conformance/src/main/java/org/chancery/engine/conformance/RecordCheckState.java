@@ -54,6 +54,9 @@ final class RecordCheckState {
     /** True if the record has identified a release and its proposer and approver. */
     boolean releaseApproved;
 
+    /** True if the record claims that its migrations are approved. */
+    boolean claimsApprovedMigration;
+
     /** True if the record withdraws the application, which explains the cancellation of its process. */
     boolean withdrawn;
 

@@ -56,6 +56,9 @@ final class ReplayScope {
     /** Present if the scope was migrated to this model while it was open. */
     Optional<ReplayedMigration.MigratedTimers> migration = Optional.empty();
 
+    /** In a process, the ids of the elements that it has completed, including those in subprocesses. */
+    final Set<String> completed = new HashSet<>();
+
     final List<Token> tokens = new ArrayList<>();
     final List<ReplayedActivity> activities = new ArrayList<>();
     /** The number of uncompensated completions of each compensable activity. */
@@ -117,6 +120,11 @@ final class ReplayScope {
 
     Optional<ReplayScope> parent() {
         return owner.map(opened -> opened.scope);
+    }
+
+    /** Returns the process that this scope is or belongs to. */
+    ReplayScope process() {
+        return node.is(Kind.PROCESS) ? this : parent().orElseThrow().process();
     }
 
     /** Returns the number of enclosing scopes. */

@@ -28,6 +28,9 @@ final class ReplayedCaseState {
     /** The personal fields that an entitled witness knows. */
     final Map<String, Object> fields = new HashMap<>();
 
+    /** True once anyone has changed the case by hand, other than by a migration that skipped nothing. */
+    boolean changed;
+
     boolean ended;
     Optional<Instant> endedAt = Optional.empty();
     /** The start of the retention period. The node that records the end can shift it by at most a minute. */

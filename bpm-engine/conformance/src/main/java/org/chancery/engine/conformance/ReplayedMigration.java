@@ -125,6 +125,14 @@ final class ReplayedMigration implements ManualIntervention {
         before.forEach((id, count) -> counts.merge(elements.getOrDefault(id, id), count, Integer::sum));
     }
 
+    /** Returns whether every open step continues. Only a subprocess around such steps may end. */
+    boolean keepsOpenSteps() {
+        return ended.stream()
+                .allMatch(activity -> activity.childScope
+                        .filter(inside -> activity.node.isSubprocess() && !inside.isEmpty())
+                        .isPresent());
+    }
+
     /** An activity instance without a mapping is cancelled. */
     @Override
     public boolean cancels(ReplayedActivity activity) {

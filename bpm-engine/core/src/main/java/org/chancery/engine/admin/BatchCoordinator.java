@@ -1,5 +1,7 @@
 package org.chancery.engine.admin;
 
+import org.chancery.engine.api.admin.ProcessAdminService.Failure;
+import org.chancery.ledger.SubjectKeyStore;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,7 +25,7 @@ import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.spi.record.BusinessTransition;
 
 /** Finds the items that a request affects in one shard, and creates and controls its batch. */
-record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentResourceCache files, InstantSource clock) {
+record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentResourceCache files, SubjectKeyStore keys, InstantSource clock) {
 
     DryRun dryRun(Connection connection, Request request) {
         if (request.act() == BatchAction.RETRY) {
@@ -38,7 +40,9 @@ record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentRes
             long more = cause.map(Cause::count).orElse(0L) - DryRun.MAX_ITEMS;
             return new DryRun(request, items, Math.max(0, more));
         }
-        validateMigration(connection, request);
+        if (request.act() == BatchAction.MIGRATE) {
+            return previewMigration(connection, request);
+        }
         List<String> numbers = request.act().recordsDeviations()
                 ? findUnrecordedCases(new BatchRepository(connection), request)
                 : new RunningCaseQuery(connection).findAffectedCases(request);
@@ -47,6 +51,30 @@ record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentRes
                 .map(number -> new Item(shard, number, number))
                 .toList();
         return new DryRun(request, items, numbers.size() - items.size());
+    }
+
+    /** Refused cases do not count towards the limit, so that they cannot keep later cases out of every batch. */
+    private DryRun previewMigration(Connection connection, Request request) {
+        CaseMigrator migrator = validateMigration(connection, request);
+        List<String> numbers = new RunningCaseQuery(connection).findAffectedCases(request);
+        List<Item> items = new ArrayList<>();
+        List<Failure> refused = new ArrayList<>();
+        List<Failure> deviations = new ArrayList<>();
+        int checked = 0;
+        while (checked < numbers.size() && items.size() < DryRun.MAX_ITEMS) {
+            String number = numbers.get(checked++);
+            try {
+                migrator.check(connection, cases.require(connection, number))
+                        .ifPresent(reason -> deviations.add(new Failure(number, reason.code(), reason.element())));
+                items.add(new Item(shard, number, number));
+            } catch (NotPermitted | AlreadyDone refusal) {
+                if (refused.size() < DryRun.MAX_ITEMS) {
+                    String element = String.valueOf(refusal.details().getOrDefault("element", ""));
+                    refused.add(new Failure(number, refusal.code(), element));
+                }
+            }
+        }
+        return new DryRun(request, items, numbers.size() - checked, refused, deviations);
     }
 
     private static List<String> findUnrecordedCases(BatchRepository table, Request request) {
@@ -58,13 +86,10 @@ record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentRes
         return numbers;
     }
 
-    private void validateMigration(Connection connection, Request request) {
-        if (request.act() == BatchAction.MIGRATE) {
-            CaseMigrator migration = new CaseMigrator(connection, cases, files, request);
-            migration.plan(migration.mappings(connection).stream()
-                    .map(Mapping::element)
-                    .toList());
-        }
+    private CaseMigrator validateMigration(Connection connection, Request request) {
+        CaseMigrator migrator = new CaseMigrator(connection, cases, files, keys, request);
+        migrator.plan(migrator.mappings(connection).stream().map(Mapping::element).toList());
+        return migrator;
     }
 
     /**
@@ -83,7 +108,9 @@ record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentRes
         if (items.isEmpty() || items.size() > DryRun.MAX_ITEMS || !id.matches("[0-9a-f-]{36}")) {
             throw new NotPermitted("operation.no-items", Map.of());
         }
-        validateMigration(connection, request);
+        if (request.act() == BatchAction.MIGRATE) {
+            validateMigration(connection, request);
+        }
         String service = service(connection, request);
         if (request.act() == BatchAction.CONFIRM) {
             MigrationDeviationRecorder.requireSecondPerson(connection, operation, request.subject());

@@ -1,5 +1,7 @@
 package org.chancery.engine.admin;
 
+import org.chancery.ledger.SubjectKeyStore;
+import java.util.HashMap;
 import java.sql.Connection;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,6 +40,7 @@ final class BatchExecutor implements Runnable {
     private final RunningCaseOperations cases;
     private final MigrationDeviationRecorder deviations;
     private final DeploymentResourceCache files;
+    private final SubjectKeyStore keys;
     private final InstantSource clock;
     private final AtomicBoolean working = new AtomicBoolean();
 
@@ -47,12 +50,14 @@ final class BatchExecutor implements Runnable {
             RunningCaseOperations cases,
             MigrationDeviationRecorder deviations,
             DeploymentResourceCache files,
+            SubjectKeyStore keys,
             InstantSource clock) {
         this.transactions = transactions;
         this.incidents = incidents;
         this.cases = cases;
         this.deviations = deviations;
         this.files = files;
+        this.keys = keys;
         this.clock = clock;
     }
 
@@ -93,19 +98,20 @@ final class BatchExecutor implements Runnable {
     private boolean processChunk(StoredBatch stored) {
         List<PendingItem> items = transactions.run(connection ->
                 new BatchRepository(connection).findPending(stored.batch().id(), CHUNK_SIZE));
+        Map<Request, CaseMigrator> migrators = new HashMap<>(); // so that a chunk parses the models once
         int processed = 0;
-        while (processed < items.size() && processItem(stored, items.get(processed))) {
+        while (processed < items.size() && processItem(stored, items.get(processed), migrators)) {
             processed++;
         }
         return processed > 0;
     }
 
     /** @return false if the batch was paused or cancelled meanwhile */
-    private boolean processItem(StoredBatch stored, PendingItem item) {
+    private boolean processItem(StoredBatch stored, PendingItem item, Map<Request, CaseMigrator> migrators) {
         try {
             stored.operation().execute(transactions, connection -> {
                 completeItem(connection, stored, item, Optional.empty());
-                execute(connection, stored.operation(), stored.batch().request(), item.id());
+                execute(connection, stored, item, migrators);
             });
             return true;
         } catch (EngineException.NotPermitted
@@ -117,10 +123,18 @@ final class BatchExecutor implements Runnable {
         }
     }
 
-    private void execute(Connection connection, OperationContext operation, Request request, String id) {
+    private void execute(Connection connection, StoredBatch stored, PendingItem item, Map<Request, CaseMigrator> migrators) {
+        OperationContext operation = stored.operation();
+        Request request = stored.batch().request();
+        String id = item.id();
         switch (request.act()) {
             case RETRY -> incidents.retry(connection, operation, id);
-            case MIGRATE -> new CaseMigrator(connection, cases, files, request).migrate(connection, operation, id);
+            case MIGRATE -> {
+                CaseMigrator migrator = migrators.computeIfAbsent(request, first -> new CaseMigrator(connection, cases, files, keys, request));
+                if (migrator.migrate(connection, operation, id)) {
+                    new BatchRepository(connection).markApproved(stored.batch().id(), item);
+                }
+            }
             case SUSPEND, RESUME -> cases.suspend(connection, operation, id, request.act() == BatchAction.SUSPEND);
             case PROPOSE -> deviations.propose(operation, request.subject(), id);
             case CONFIRM -> deviations.confirm(operation, request.subject(), id);

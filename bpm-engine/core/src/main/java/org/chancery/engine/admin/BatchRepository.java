@@ -31,6 +31,9 @@ record BatchRepository(Connection connection) {
     private static final String DONE = "DONE";
     private static final String FAILED = "FAILED";
 
+    /** The code of a completed item whose migration was approved. */
+    private static final String APPROVED = "approved";
+
     /** A batch and the operation context in which its items run. */
     record StoredBatch(Batch batch, OperationContext operation) {}
 
@@ -117,13 +120,24 @@ record BatchRepository(Connection connection) {
         return Jdbc.strings(connection, "select CASE_ from CH_BATCH_ITEM where BATCH_ = ?", id);
     }
 
-    /** Returns the numbers of the cases that the batch has completed, in batch order. */
+    /** Returns the numbers of the cases that the batch has completed, in batch order, except approved migrations. */
     List<String> findCompletedCases(String id) {
         return Jdbc.strings(
                 connection,
-                "select CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ? order by ORDINAL_",
+                "select CASE_ from CH_BATCH_ITEM where BATCH_ = ? and STATE_ = ? and CODE_ <> ? order by ORDINAL_",
                 id,
-                DONE);
+                DONE,
+                APPROVED);
+    }
+
+    /** Notes that a completed item has left no deviation to record. */
+    void markApproved(String id, PendingItem item) {
+        Jdbc.update(
+                connection,
+                "update CH_BATCH_ITEM set CODE_ = ? where BATCH_ = ? and ORDINAL_ = ?",
+                APPROVED,
+                id,
+                item.position());
     }
 
     /** Returns the cases completed by all batches with this subject and action. */

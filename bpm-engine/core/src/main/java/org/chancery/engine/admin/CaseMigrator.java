@@ -1,5 +1,16 @@
 package org.chancery.engine.admin;
 
+import org.chancery.engine.model.MigrationAnalyzer.Token;
+import org.chancery.engine.model.MigrationAnalyzer.Problem;
+import org.chancery.engine.model.MigrationAnalyzer.Position;
+import org.chancery.engine.model.MigrationAnalyzer;
+import org.chancery.engine.task.TaskAuthorizationSession;
+import org.chancery.engine.task.CaseStaffReader;
+import org.chancery.engine.deployment.OperatonDeploymentTarget;
+import org.operaton.bpm.engine.runtime.EventSubscription;
+import org.chancery.ledger.SubjectKeyStore;
+import java.util.Objects;
+import java.util.ArrayList;
 import java.sql.Connection;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +42,8 @@ import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
  * Migrates cases to a newer version of their root process or of a called process, according to
- * {@link MigrationMappingRules}. Timers keep their due dates. Requires a transaction.
+ * {@link MigrationMappingRules}. Timers keep their due dates. A case that could not continue there is refused. A migration
+ * is a deviation unless it is approved (ADR 0068). Each call requires a transaction. Not thread-safe.
  */
 final class CaseMigrator {
 
@@ -46,14 +58,19 @@ final class CaseMigrator {
     private final String to;
     private final MigrationMappingRules rules;
     private final Map<String, String> mapped;
+    private final SubjectKeyStore keys;
+
+    /** Created on first use, because it parses both versions. */
+    private MigrationAnalyzer analyzer;
 
     /** @throws NotPermitted if the target version is not newer or a mapping is not allowed */
-    CaseMigrator(Connection connection, RunningCaseOperations cases, DeploymentResourceCache files, Request request) {
+    CaseMigrator(Connection connection, RunningCaseOperations cases, DeploymentResourceCache files, SubjectKeyStore keys, Request request) {
         if (request.to() <= request.from()) { // an older version may lack a mandatory step
             throw new NotPermitted("operation.not-newer", Map.of());
         }
         this.cases = cases;
         this.files = files;
+        this.keys = keys;
         this.runtime = cases.engine().getRuntimeService();
         this.request = request;
         this.from = requireDefinition(connection, request.subject(), request.from());
@@ -107,9 +124,7 @@ final class CaseMigrator {
 
     /** @throws NotPermitted if one of the elements blocks the migration, or the engine rejects the plan */
     MigrationPlan plan(List<String> active) {
-        active.forEach(element -> rules.findBlocker(element).ifPresent(code -> {
-            throw new NotPermitted(code, Map.of("element", element));
-        }));
+        requireMapped(active);
         ProcessDefinitionEntity source =
                 (ProcessDefinitionEntity) cases.engine().getRepositoryService().getProcessDefinition(from);
         MigrationPlanBuilder plan = runtime.createMigrationPlan(from, to);
@@ -132,8 +147,14 @@ final class CaseMigrator {
         }
     }
 
+    private void requireMapped(List<String> active) {
+        active.forEach(element -> rules.findBlocker(element).ifPresent(code -> {
+            throw new NotPermitted(code, Map.of("element", element));
+        }));
+    }
+
     /** Performers are tracked by step id, so renaming a completed step would defeat the four-eyes check. */
-    private void requireTraceablePerformers(String process, List<String> tokens) {
+    private void requireTraceablePerformers(Set<String> completed, List<String> tokens) {
         Map<String, ModelStep> before = files.process(from).steps();
         Set<String> ahead = new StepGraph(files.process(to))
                 .reachableForward(tokens.stream().map(mapped::get).toList());
@@ -144,7 +165,7 @@ final class CaseMigrator {
                 .filter(step ->
                         files.process(to).separatedSteps().contains(step.id()) || calls && step.kind() == Kind.TASK)
                 .anyMatch(step -> !before.containsKey(step.id()) && !ahead.contains(step.id()));
-        cases.completed(process).stream()
+        completed.stream()
                 .filter(id -> before.containsKey(id) && before.get(id).kind() == Kind.TASK)
                 .filter(id -> newBehind && !files.process(to).steps().containsKey(id))
                 .findFirst()
@@ -153,9 +174,50 @@ final class CaseMigrator {
                 });
     }
 
-    /** Migrates all of a case's processes on the old version, and updates the case row if the root is among them. */
-    void migrate(Connection connection, OperationContext operation, String number) {
-        CaseEntity file = cases.lockForChange(connection, operation, number);
+    /**
+     * Checks a case without changing it.
+     *
+     * @return the reason why its migration would be a deviation; empty if it is approved
+     * @throws NotPermitted if the case must stay on its version
+     */
+    Optional<Problem> check(Connection connection, CaseEntity file) {
+        List<String> processes = findProcesses(file);
+        CasePositionReader reader = new CasePositionReader(connection, cases, keys);
+        List<Position> positions = new ArrayList<>();
+        for (String process : processes) {
+            Position position = reader.read(file, process, files.process(from));
+            List<String> tokens = position.tokens().stream().map(Token::element).toList();
+            requireMapped(tokens);
+            requireTraceablePerformers(position.completed(), tokens);
+            findRenamedMessage(process)
+                    .or(() -> analyzer().findObstacle(position))
+                    .ifPresent(problem -> {
+                        throw new NotPermitted(problem.code(), Map.of("element", problem.element()));
+                    });
+            positions.add(position);
+        }
+        if (isReleased(connection)) {
+            return Optional.empty();
+        }
+        if (!request.renamed().isEmpty()) {
+            return Optional.of(new Problem("operation.mapping-unapproved", ""));
+        }
+        if (findDefinition(connection, request.subject(), request.to() + 1).isPresent()) {
+            return Optional.of(new Problem("operation.not-current", ""));
+        }
+        if (CaseStaffReader.wasChanged(RunningCaseOperations.root(file))) {
+            return Optional.of(new Problem("operation.changed-before", ""));
+        }
+        return positions.stream()
+                .flatMap(position -> analyzer().findShortcut(position).stream())
+                .findFirst();
+    }
+
+    private boolean isReleased(Connection connection) {
+        return TransitionalRule.isApproved(connection, request);
+    }
+
+    private List<String> findProcesses(CaseEntity file) {
         List<String> processes = cases.processes(file)
                 .filter(process -> process.getProcessDefinitionId().equals(from))
                 .map(ProcessInstance::getId)
@@ -163,9 +225,42 @@ final class CaseMigrator {
         if (processes.isEmpty()) {
             throw new AlreadyDone("operation.other-version", Map.of());
         }
-        MigrationPlan plan =
-                plan(processes.stream().flatMap(id -> cases.tokens(id).stream()).toList());
-        processes.forEach(process -> requireTraceablePerformers(process, cases.tokens(process)));
+        return processes;
+    }
+
+    /** A subscription keeps its name, so the case would wait for a message that the new version does not know. */
+    private Optional<Problem> findRenamedMessage(String process) {
+        Map<String, String> before = files.process(from).messaging().incoming();
+        Map<String, String> after = files.process(to).messaging().incoming();
+        return runtime.createEventSubscriptionQuery().processInstanceId(process).eventType("message").list().stream()
+                .map(EventSubscription::getActivityId)
+                .filter(id -> mapped.containsKey(id) && !Objects.equals(before.get(id), after.get(mapped.get(id))))
+                .map(id -> new Problem("operation.other-message", id))
+                .findFirst();
+    }
+
+    private MigrationAnalyzer analyzer() {
+        if (analyzer == null) {
+            analyzer = new MigrationAnalyzer(
+                    request.subject(),
+                    files.resources(from),
+                    files.resources(to),
+                    new OperatonDeploymentTarget()::findLatestDeployment,
+                    mapped);
+        }
+        return analyzer;
+    }
+
+    /**
+     * Migrates all of a case's processes on the old version, and updates the case row if the root is among them.
+     *
+     * @return whether the migration is approved, and therefore no deviation
+     */
+    boolean migrate(Connection connection, OperationContext operation, String number) {
+        CaseEntity file = cases.lockForChange(connection, operation, number);
+        boolean approved = check(connection, file).isEmpty();
+        List<String> processes = findProcesses(file);
+        MigrationPlan plan = plan(List.of());
         boolean includesRoot = processes.contains(file.rootId());
         operation.record(
                 connection,
@@ -173,14 +268,21 @@ final class CaseMigrator {
                         .newTransition(TRANSITION_TYPE)
                         .with("called", includesRoot ? null : request.subject())
                         .with("from", request.from())
-                        .with("to", request.to()));
+                        .with("to", request.to())
+                        .with("approved", approved ? true : null));
         if (includesRoot) {
             Jdbc.update(connection, "update CH_CASE set DEFINITION_ID_ = ? where NUMBER_ = ?", to, number);
         }
+        Runnable migration = runtime.newMigration(plan).processInstanceIds(processes)::execute;
         try {
-            runtime.newMigration(plan).processInstanceIds(processes).execute();
+            if (approved) {
+                TaskAuthorizationSession.runApprovedMigration(isReleased(connection), migration);
+            } else {
+                migration.run();
+            }
         } catch (MigratingProcessInstanceValidationException invalid) {
             throw new NotPermitted("operation.incompatible-case", Map.of());
         }
+        return approved;
     }
 }

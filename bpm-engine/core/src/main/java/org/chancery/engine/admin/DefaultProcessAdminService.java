@@ -32,6 +32,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
     private final EngineConfig config;
     private final TransactionRunner transactions;
     private final DeploymentResourceCache files;
+    private final SubjectKeyStore keys;
     private final RunningCaseOperations cases;
     private final IncidentOperations incidents;
     private final IncidentCommentStore notes;
@@ -52,13 +53,14 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
         this.config = config;
         this.transactions = transactions;
         this.files = files;
+        this.keys = keys;
         this.cases = new RunningCaseOperations(engine);
         this.incidents = new IncidentOperations(engine, config.clock());
         this.notes = new IncidentCommentStore(transactions, keys, textValidator, config.clock());
         this.variables = new CaseVariableEditor(cases, files, new FormInputValidator(config.checks()));
         this.modifier = new CaseModifier(cases, files);
-        this.batches = new BatchCoordinator(shard.name(), cases, files, config.clock());
-        this.batchExecutor = new BatchExecutor(transactions, incidents, cases, deviations, files, config.clock());
+        this.batches = new BatchCoordinator(shard.name(), cases, files, keys, config.clock());
+        this.batchExecutor = new BatchExecutor(transactions, incidents, cases, deviations, files, keys, config.clock());
     }
 
     /** Returns the leader's background task that resumes pending batches. */
@@ -168,7 +170,7 @@ public final class DefaultProcessAdminService implements ProcessAdminService {
     @Override
     public List<Mapping> mappings(Actor actor, Request migration) {
         return transactions.run(
-                connection -> new CaseMigrator(connection, cases, files, migration).mappings(connection));
+                connection -> new CaseMigrator(connection, cases, files, keys, migration).mappings(connection));
     }
 
     @Override

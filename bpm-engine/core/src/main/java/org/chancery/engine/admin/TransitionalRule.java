@@ -1,5 +1,11 @@
 package org.chancery.engine.admin;
 
+import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.keyvalue.KeyValueRepository;
+import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.json.JsonCodec;
+import java.util.TreeMap;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Instant;
@@ -30,6 +36,9 @@ import org.chancery.engine.spi.model.ProcessMetadata;
  * @param proposer the proposer's person id
  */
 public record TransitionalRule(String releaseId, String proposer, Actor approver, Request migration) {
+
+    /** Holds a hash of each approved migration. */
+    private static final String APPROVED_REGISTER = "chancery.approved-migrations";
 
     private static final Set<Kind> WAIT_STATES = Set.of(Kind.TASK, Kind.CALL, Kind.TIMER);
 
@@ -81,6 +90,33 @@ public record TransitionalRule(String releaseId, String proposer, Actor approver
                 .findByRelease(releaseId).stream()
                         .map(BatchRepository.StoredBatch::batch)
                         .toList();
+    }
+
+    /** Publishes the approval in this shard's log, once, so that its witnesses accept the migrations that follow. */
+    public void publish(Connection connection, Instant now) {
+        if (new KeyValueRepository(connection).putIfAbsent(APPROVED_REGISTER, keyOf(migration), releaseId)) {
+            CaseEventRecorder.annotate(
+                    connection,
+                    new BusinessTransition("migration-approved", now)
+                            .publish()
+                            .with("release", releaseId)
+                            .with("service", migration.subject())
+                            .with("from", migration.from())
+                            .with("to", migration.to())
+                            .with("renamed", new TreeMap<>(migration.renamed())));
+        }
+    }
+
+    /** Returns whether this shard has published the approval of exactly these versions and this mapping. */
+    static boolean isApproved(Connection connection, Request migration) {
+        return new KeyValueRepository(connection)
+                .find(APPROVED_REGISTER, keyOf(migration))
+                .isPresent();
+    }
+
+    private static String keyOf(Request migration) {
+        return ModelFiles.hash(JsonCodec.write(
+                List.of(migration.subject(), migration.from(), migration.to(), new TreeMap<>(migration.renamed()))));
     }
 
     /**

@@ -21,6 +21,9 @@ import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
  */
 public final class DeploymentGuard implements Deployer {
 
+    /** The width of the columns for a deployment's name and source. */
+    private static final int MAX_NAME = 255;
+
     private final ModelRuleChecker checker;
 
     public DeploymentGuard(ModelRuleChecker checker) {
@@ -38,6 +41,8 @@ public final class DeploymentGuard implements Deployer {
             throw new ModelRefused(
                     List.of(new Finding("", "", "model.tenant", Map.of("tenant", deployment.getTenantId()))));
         }
+        requireShort("deployment-name", deployment.getName());
+        requireShort("deployment-source", deployment.getSource());
         Map<String, byte[]> resources = new HashMap<>();
         deployment.getResources().forEach((name, resource) -> resources.put(name, resource.getBytes()));
         DeploymentValidator validator = new DeploymentValidator(
@@ -50,6 +55,13 @@ public final class DeploymentGuard implements Deployer {
             throw new ModelRefused(findings);
         }
         validator.notifyModules();
+    }
+
+    private static void requireShort(String name, String value) {
+        if (value != null && value.length() > MAX_NAME) {
+            throw new ModelRefused(List.of(
+                    new Finding("", "", "model.deployment-name-length", Map.of("name", name, "max", MAX_NAME))));
+        }
     }
 
     /** @param actor empty means the node itself */

@@ -219,6 +219,11 @@ public final class DeploymentResourceCache {
         return byHash;
     }
 
+    /** Returns the files that were deployed with a definition, by name. Callers must not change them. */
+    public Map<String, byte[]> resources(String definitionId) {
+        return files(repository.getProcessDefinition(definitionId).getDeploymentId());
+    }
+
     Map<String, byte[]> files(String deploymentId) {
         return getOrLoad(
                 deployments,

@@ -91,7 +91,9 @@ public interface CrossShardProcessAdminService extends ProcessAdminService, Core
         return new DryRun(
                 request,
                 parts.stream().flatMap(part -> part.items().stream()).toList(),
-                parts.stream().mapToLong(DryRun::remaining).sum());
+                parts.stream().mapToLong(DryRun::remaining).sum(),
+                parts.stream().flatMap(part -> part.refused().stream()).toList(),
+                parts.stream().flatMap(part -> part.deviations().stream()).toList());
     }
 
     /** Not atomic: if a shard rejects its part, earlier parts remain. Repeating the call creates the rest. */

@@ -58,6 +58,14 @@ public final class CaseStaffReader {
         return new CaseStaff(clerks, operators, approvedByTwo, separation.hasUnreviewedIntervention());
     }
 
+    /** Returns whether anyone has changed the case by hand, other than by a migration that skipped nothing. */
+    public static boolean wasChanged(ExecutionEntity execution) {
+        return new SeparationOfDutiesCheck(execution)
+                .involvements().stream()
+                        .anyMatch(one -> one.isIntervention()
+                                && !one.step().element().equals(SeparationOfDutiesCheck.EQUIVALENT_MIGRATION));
+    }
+
     private static Set<ProcessStepRef> findDepartmentTasks(
             Connection connection, ExecutionEntity execution, Predicate<String> groups) {
         DeploymentCache models = Context.getProcessEngineConfiguration().getDeploymentCache();

@@ -1,5 +1,6 @@
 package org.chancery.engine.task;
 
+import java.util.Optional;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,12 @@ final class SeparationOfDutiesCheck {
      * had completed by then follows, except in rows of version 1.0.0.
      */
     private static final String INTERVENTION = "*";
+
+    /** The pseudo element id of a migration that skipped nothing. It needs no review. */
+    static final String EQUIVALENT_MIGRATION = INTERVENTION + "equivalent";
+
+    /** The same for a migration that a release has approved. */
+    static final String RELEASED_MIGRATION = INTERVENTION + "released";
 
     record Involvement(ProcessStepRef step, String person) {
 
@@ -88,16 +95,20 @@ final class SeparationOfDutiesCheck {
         }
     }
 
-    /** Called before the process is modified or migrated. */
-    void onIntervention() {
+    /**
+     * Called before the process is modified or migrated.
+     *
+     * @param approved the pseudo element id, if it is an approved migration
+     */
+    void onIntervention(Optional<String> approved) {
         ActorContext.current().map(Actor::personId).ifPresent(person -> {
             String caseKey = CaseLock.acquire(execution);
             if (involvementsOf(person).anyMatch(involvement -> separated.contains(involvement.step()))) {
                 throw new NotPermitted("task.four-eyes-modification", Map.of());
             }
             // record it even if no steps are separated yet, because the target version may separate some
-            long others = countOthers(findStaffPerformers(), person);
-            record(caseKey, new Involvement(new ProcessStepRef(process, INTERVENTION + others), person));
+            String element = approved.orElseGet(() -> INTERVENTION + countOthers(findStaffPerformers(), person));
+            record(caseKey, new Involvement(new ProcessStepRef(process, element), person));
         });
     }
 

@@ -45,6 +45,9 @@ public final class TaskAuthorizationSession implements InterventionGuard {
     /** The absent person for whom the actor completed the latest task. */
     Optional<String> represented = Optional.empty();
 
+    /** Present while an approved migration runs. */
+    private Optional<String> approvedMigration = Optional.empty();
+
     private TaskAuthorizationSession(ShardContext shard, InstantSource clock) {
         this.shard = shard;
         this.clock = clock;
@@ -97,6 +100,22 @@ public final class TaskAuthorizationSession implements InterventionGuard {
                                 .account()));
     }
 
+    /**
+     * Runs an approved migration. Its operator is still excluded from separated steps, but no clerk has to review it.
+     *
+     * @param released whether it rests on a release, and may therefore have changed what lies behind the case
+     */
+    public static void runApprovedMigration(boolean released, Runnable migration) {
+        TaskAuthorizationSession session = current();
+        session.approvedMigration = Optional.of(
+                released ? SeparationOfDutiesCheck.RELEASED_MIGRATION : SeparationOfDutiesCheck.EQUIVALENT_MIGRATION);
+        try {
+            migration.run();
+        } finally {
+            session.approvedMigration = Optional.empty();
+        }
+    }
+
     AccountService accounts() {
         return shard.main().services().service(AccountService.class);
     }
@@ -107,7 +126,7 @@ public final class TaskAuthorizationSession implements InterventionGuard {
 
     @Override
     public void checkIntervention(ExecutionEntity process) {
-        new SeparationOfDutiesCheck(process).onIntervention();
+        new SeparationOfDutiesCheck(process).onIntervention(approvedMigration);
     }
 
     @Override

@@ -67,8 +67,12 @@ public final class JoinBehavior extends GatewayActivityBehavior {
 
     /** Returns a short prefix for activity instance ids. It is never the id of a flow. */
     static String tag(PvmTransition flow) {
-        String name = Objects.requireNonNullElse(flow.getId(), flow.getSource().getId());
-        return RecordDigests.hash(name.getBytes(StandardCharsets.UTF_8)).substring(0, 12) + ":";
+        return tag(Objects.requireNonNullElse(flow.getId(), flow.getSource().getId()));
+    }
+
+    /** Returns the prefix of the activity instance id of a token that has arrived at a join on this flow. */
+    public static String tag(String flowId) {
+        return RecordDigests.hash(flowId.getBytes(StandardCharsets.UTF_8)).substring(0, 12) + ":";
     }
 
     /** Returns the flow id or tag that an asynchronous continuation has stored. */

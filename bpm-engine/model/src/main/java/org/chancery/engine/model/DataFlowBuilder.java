@@ -128,6 +128,7 @@ final class DataFlowBuilder {
             entries.put(node, graph.add(node.is("parallelGateway") ? Kind.JOIN : kind));
         }
         Point started = graph.add(Kind.STEP);
+        graph.add(scope, started);
         Point ended = graph.add(merge(
                 forks,
                 scope.nodes().stream().filter(node -> node.outgoing().isEmpty()).map(BpmnNode::element)));
@@ -161,7 +162,9 @@ final class DataFlowBuilder {
                 scope.nodes().stream().filter(BpmnNode::isEventSubProcess).toList()) {
             BpmnScope content = scope.file().scopeOf(handler.element());
             content.starts().forEach(event -> catchEvent(event, entries.get(handler), firstThrown, started, ended));
-            Point done = addScope(content, variables, entries.get(handler));
+            Point waiting = entries.get(handler);
+            Point done = addScope(content, variables, waiting);
+            graph.add(handler, new DataFlowGraph.NodePoints(waiting, waiting, waiting, done));
             if (content.starts().stream()
                     .anyMatch(event -> event.isInterrupting() && !event.hasTrigger("compensate"))) {
                 exit.follow(done);
@@ -245,9 +248,11 @@ final class DataFlowBuilder {
                         .isPresent()
                 ? graph.add(Kind.STEP, point, graph.add(Kind.EMPTY_LOOP, entry))
                 : point;
+        Point attached = node.isSubProcess() ? graph.add(Kind.STEP, ready) : ready;
+        graph.add(node, new DataFlowGraph.NodePoints(entries.get(node), ready, attached, done));
         for (BpmnNode event : node.boundaryEvents()) {
-            readSettings(event.element(), parts(event), loop.isPresent() ? outer : inner, ready);
-            catchEvent(event, entries.get(event), firstThrown, ready, done);
+            readSettings(event.element(), parts(event), loop.isPresent() ? outer : inner, attached);
+            catchEvent(event, entries.get(event), firstThrown, attached, done);
         }
         if (point != worked
                 && node.outgoing().isEmpty()

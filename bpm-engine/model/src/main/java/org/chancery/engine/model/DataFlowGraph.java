@@ -1,5 +1,7 @@
 package org.chancery.engine.model;
 
+import org.chancery.engine.model.graph.BpmnScope;
+import org.chancery.engine.model.graph.BpmnNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -70,6 +72,14 @@ final class DataFlowGraph {
      */
     record StepRun(String process, Element element, Point ready, Point done, List<Variable> inputs) {}
 
+    /**
+     * The moments at which a token can wait at a node.
+     *
+     * @param ready after its input parameters are set
+     * @param attached from which its boundary events continue
+     */
+    record NodePoints(Point entry, Point ready, Point attached, Point done) {}
+
     /** A moment in a case. Its reads precede its writes. Compared by identity. */
     static final class Point {
         private final Kind kind;
@@ -117,6 +127,8 @@ final class DataFlowGraph {
     private final Map<Variable, List<Read>> reads = new LinkedHashMap<>();
     private final Map<Variable, List<Write>> writes = new HashMap<>();
 
+    private final Map<BpmnNode, NodePoints> nodes = new HashMap<>();
+    private final Map<BpmnScope, Point> scopeStarts = new HashMap<>();
     private final List<StepRun> runs = new ArrayList<>();
     private final Map<String, ParsedDeployment.Process> processes = new LinkedHashMap<>();
     private final Map<Variable, List<Variable>> collections = new HashMap<>();
@@ -150,6 +162,24 @@ final class DataFlowGraph {
 
     void add(StepRun run) {
         runs.add(run);
+    }
+
+    void add(BpmnNode node, NodePoints points) {
+        nodes.put(node, points);
+    }
+
+    /** @param started the point from which the scope's event subprocesses continue */
+    void add(BpmnScope scope, Point started) {
+        scopeStarts.put(scope, started);
+    }
+
+    /** For a node of the case's own process, which is in the graph only once. */
+    NodePoints pointsOf(BpmnNode node) {
+        return nodes.get(node);
+    }
+
+    Point startOf(BpmnScope scope) {
+        return scopeStarts.get(scope);
     }
 
     void add(ParsedDeployment.Process process) {

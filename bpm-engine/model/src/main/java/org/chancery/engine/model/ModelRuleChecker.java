@@ -98,6 +98,10 @@ public final class ModelRuleChecker {
         DataSubjectConsistencyCheck subjects = new DataSubjectConsistencyCheck();
         List<String> formFiles = new ArrayList<>();
         new TreeMap<>(resources).forEach((name, content) -> {
+            if (name.length() > NameLengthRule.MAX_NAME) {
+                findings.add(new Finding(name, "", "model.file-name-length", Map.of("max", NameLengthRule.MAX_NAME)));
+                return;
+            }
             if (content.length > MAX_FILE_BYTES) {
                 findings.add(new Finding(name, "", "model.too-large", Map.of("max", MAX_FILE_BYTES)));
                 return;
@@ -150,6 +154,10 @@ public final class ModelRuleChecker {
             List<Finding> findings) {
         try {
             FormSchema form = FormSchema.parse(new String(content, StandardCharsets.UTF_8), parties);
+            if (form.id().length() > NameLengthRule.MAX_NAME) {
+                findings.add(new Finding(
+                        name, "", "model.name-length", Map.of("name", "id", "max", NameLengthRule.MAX_NAME)));
+            }
             if (forms.put(form.id(), form) != null) {
                 findings.add(new Finding(name, "", "model.form-twice", Map.of("key", form.id())));
             }

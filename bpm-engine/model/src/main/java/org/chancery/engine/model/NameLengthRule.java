@@ -11,7 +11,7 @@ import org.w3c.dom.Element;
 /** Limits the names and texts that the engine copies into its tables, where a longer one would fail at run time. */
 final class NameLengthRule implements ModelRule.ElementRule {
 
-    private static final int MAX_NAME = 255;
+    static final int MAX_NAME = 255;
     /** Leaves room for the suffixes that the engine adds. */
     private static final int MAX_ID = 200;
 
@@ -25,7 +25,15 @@ final class NameLengthRule implements ModelRule.ElementRule {
             "errorCodeVariable",
             "errorMessageVariable",
             "escalationCodeVariable",
-            "targetNamespace");
+            "targetNamespace",
+            "assignee",
+            "formKey",
+            "formRef",
+            "initiator");
+
+    /** Attributes with a list of names, each of which gets a row. */
+    private static final Set<String> LISTS =
+            Set.of("candidateUsers", "candidateGroups", "candidateStarterUsers", "candidateStarterGroups");
 
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
@@ -39,6 +47,11 @@ final class NameLengthRule implements ModelRule.ElementRule {
             };
             if (attribute.getNodeValue().length() > max) {
                 exceeded.put(name, max);
+            }
+            if (LISTS.contains(name)
+                    && Stream.of(attribute.getNodeValue().split(","))
+                            .anyMatch(entry -> entry.strip().length() > MAX_NAME)) {
+                exceeded.put(name, MAX_NAME);
             }
         });
         int max = BpmnDom.is(element, "timerEventDefinition")

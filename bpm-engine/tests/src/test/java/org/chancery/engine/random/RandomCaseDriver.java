@@ -33,9 +33,11 @@ final class RandomCaseDriver {
     private final ProcessEngine engine;
     private final RandomModel model;
     private final Random random;
+    private final List<RandomIntervention> interventions;
     private final Map<String, Integer> taken = new HashMap<>();
 
-    RandomCaseDriver(OfficeFixture office, RandomModel model, Random random) {
+    RandomCaseDriver(OfficeFixture office, RandomModel model, Random random, List<RandomIntervention> interventions) {
+        this.interventions = interventions;
         this.office = office;
         this.engine = office.node.processEngine();
         this.model = model;
@@ -60,6 +62,9 @@ final class RandomCaseDriver {
                 .singleResult()
                 .getBusinessKey();
         for (int step = 0; step < MAX_STEPS; step++) {
+            for (RandomIntervention intervention : interventions) {
+                intervention.beforeStep(number);
+            }
             List<ProcessInstance> running = engine.getRuntimeService()
                     .createProcessInstanceQuery()
                     .processInstanceBusinessKey(number)

@@ -1,5 +1,6 @@
 package org.chancery.engine.random;
 
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -54,6 +55,9 @@ class RandomModelsTest {
             Optional.of(new SevenDayCalendar(OfficeFixture.ZONE)));
 
     private final Set<Enum<?>> used = new HashSet<>();
+    /** The number of seeds in which each kind of intervention has succeeded. */
+    private final Map<String, Integer> succeeded = new TreeMap<>();
+
     private int generated;
     private int deployed;
     private int forged;
@@ -79,7 +83,7 @@ class RandomModelsTest {
                 RandomModel model = new RandomModel(seed);
                 long from = office.ledger.head().size();
                 try {
-                    run(office, model, new Random(seed), from);
+                    run(office, model, seed, from);
                 } catch (Throwable failure) {
                     Path saved = save(seed, model, records(office, from), failure);
                     if (!(failure instanceof EngineException.ModelRefused)) {
@@ -99,13 +103,27 @@ class RandomModelsTest {
         assertThat(failures).isEmpty();
     }
 
-    private void run(OfficeFixture office, RandomModel model, Random random, long from) throws Throwable {
+    private void run(OfficeFixture office, RandomModel model, long seed, long from) throws Throwable {
         office.deploy(model.files);
         deployed++;
         used.addAll(model.used);
-        String number = new RandomCaseDriver(office, model, random).run();
+        List<RandomIntervention> interventions = List.of(new RandomMigration(office, model, new Random(~seed)));
+        Random random = new Random(seed);
+        String number = new RandomCaseDriver(office, model, random, interventions).run();
         assertThat(office.check(number).deviations()).isEmpty();
         assertThat(office.check(number).unchecked()).isEmpty();
+
+        for (RandomIntervention intervention : interventions) {
+            succeeded.merge(intervention.name(), intervention.hasSucceeded() ? 1 : 0, Integer::sum);
+            if (intervention.hasSucceeded()) {
+                List<JsonNode> changed = records(office, from);
+                assertThat(replay(office, changed, number)).isEmpty();
+                intervention.forge(changed);
+                assertThat(replay(office, changed, number))
+                        .as("after forging the %s", intervention.name())
+                        .isNotEmpty();
+            }
+        }
 
         List<JsonNode> records = records(office, from);
         List<Map.Entry<String, JsonNode>> values = records.stream()
@@ -141,9 +159,11 @@ class RandomModelsTest {
 
     private void checkCoverage() {
         System.out.printf("%d models, %d deployed, %d changed values detected%n", generated, deployed, forged);
+        succeeded.forEach((kind, seeds) -> System.out.printf("%s succeeded in %d seeds%n", kind, seeds));
         assertThat(deployed * 100).as("deployed, in percent of %d", generated).isGreaterThanOrEqualTo(generated * 90);
         if (COUNT >= 15) { // fewer serve to repeat a failure
             assertThat(forged).isGreaterThan(COUNT / 3);
+            succeeded.forEach((kind, seeds) -> assertThat(seeds).as(kind).isGreaterThanOrEqualTo(COUNT / 10));
             assertThat(used)
                     .contains(RandomModel.Construct.values())
                     .contains(RandomModel.DataConstruct.values())

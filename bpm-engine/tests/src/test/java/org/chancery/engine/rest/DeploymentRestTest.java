@@ -83,6 +83,36 @@ class DeploymentRestTest {
                 .isEqualTo(before);
     }
 
+    /** Each {@code LONG} stands for a name of 260 characters. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            LONG.bpmn          | ``                                     | ``                | model.file-name-length
+            LONG_en.properties | title=x                                | ``                | model.file-name-length
+            a.form             | {"id":"LONG","components":[]}          | ``                | model.name-length
+            a.bpmn             | camunda:candidateStarterGroups='a,LONG' | ``               | model.name-length
+            a.bpmn             | camunda:candidateStarterUsers='LONG'   | ``                | model.name-length
+            a.bpmn             | ``                                     | deployment-source | model.deployment-name-length
+            a.bpmn             | ``                                     | deployment-name   | model.deployment-name-length
+            """)
+    void nameThatWouldOverflowAColumnIsRefusedWithItsLimit(String file, String text, String part, String reason)
+            throws Exception {
+        String name = "n".repeat(260);
+        String content = !file.endsWith(".bpmn") ? text : """
+                <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'
+                  xmlns:camunda='http://camunda.org/schema/1.0/bpmn'><process id='long' isExecutable='true' %s>
+                  <startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='e'/><endEvent id='e'/>
+                </process></definitions>""".formatted(text);
+        HttpResponse<String> refused = deploy(
+                "analyst",
+                file.replace("LONG", name),
+                content.replace("LONG", name),
+                part.isEmpty()
+                        ? ""
+                        : "--b\r\nContent-Disposition: form-data; name=\"" + part + "\"\r\n\r\n" + name + "\r\n");
+        assertThat(refused.statusCode()).as(refused.body()).isEqualTo(403);
+        assertThat(refused.body()).contains('"' + reason + '"', "255");
+    }
+
     @Test
     void documentedPartsOfADeploymentAreAccepted() throws Exception {
         HttpResponse<String> deployed = deploy(

@@ -70,6 +70,7 @@ public record ReleaseMigrationTask(
     }
 
     private boolean submitNextBatch(Connection connection, TransitionalRule rule, Release release) {
+        rule.publish(connection, clock.instant());
         if (rule.createNextBatch(connection, shard.name(), clock.instant())) {
             return true;
         }

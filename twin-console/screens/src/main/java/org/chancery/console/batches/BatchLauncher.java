@@ -1,5 +1,8 @@
 package org.chancery.console.batches;
 
+import org.chancery.engine.api.admin.ProcessAdminService.Failure;
+import java.util.TreeMap;
+import java.util.List;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
@@ -34,12 +37,18 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         container.removeAll();
         try {
             DryRun dryRun = context.adminService().dryRun(CurrentUser.actor(), request);
-            if (dryRun.items().isEmpty()) {
-                container.add(MessageBanner.note(t("dry-run.nothing"), t("dry-run.nothing.text")));
-            } else {
-                AdminActionForm form = form(dryRun, service, locale).forDefinition(definitionId);
+            Div notes = new Div();
+            addCases(notes, "dry-run.refused", dryRun.refused(), definitionId, locale);
+            addCases(notes, "dry-run.deviations", dryRun.deviations(), definitionId, locale);
+            if (!dryRun.items().isEmpty()) {
+                AdminActionForm form = form(dryRun, service, notes, locale).forDefinition(definitionId);
                 reason.ifPresent(form::withReason);
                 form.openIn(container);
+            } else if (dryRun.refused().isEmpty()) {
+                String text = request.act() == BatchAction.PROPOSE ? "dry-run.no-deviations" : "dry-run.nothing.text";
+                container.add(MessageBanner.note(t("dry-run.nothing"), t(text)));
+            } else {
+                container.add(notes);
             }
         } catch (EngineException error) {
             container.add(
@@ -51,7 +60,27 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         }
     }
 
-    private AdminActionForm form(DryRun dryRun, String service, Locale locale) {
+    /** Adds a note, and for each reason a list of the cases that it applies to. */
+    private void addCases(Div notes, String key, List<Failure> cases, String definitionId, Locale locale) {
+        if (cases.isEmpty()) {
+            return;
+        }
+        notes.add(MessageBanner.note(t(key, cases.size()), t(key + ".text")));
+        cases.stream()
+                .collect(Collectors.groupingBy(
+                        one -> context.errorMessage(one.code(), definitionId, one.element(), locale),
+                        TreeMap::new,
+                        Collectors.mapping(Failure::caseNumber, Collectors.joining("\n"))))
+                .forEach((reason, numbers) -> notes.add(new Paragraph(reason), caseList(numbers)));
+    }
+
+    private NativeDetails caseList(String numbers) {
+        Pre list = Widgets.styled(new Pre(numbers), "long-list");
+        list.getElement().setAttribute("tabindex", "0");
+        return new NativeDetails(t("dry-run.which"), list);
+    }
+
+    private AdminActionForm form(DryRun dryRun, String service, Div notes, Locale locale) {
         BatchAction action = dryRun.request().act();
         KeyValueList details = new BatchRequestDetails(context, dryRun.request(), service, locale)
                 .addItem(
@@ -64,8 +93,6 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
         String numbers = dryRun.items().stream()
                 .map(item -> item.caseNumber().isEmpty() ? item.id() : item.caseNumber())
                 .collect(Collectors.joining("\n"));
-        Pre list = Widgets.styled(new Pre(numbers), "long-list");
-        list.getElement().setAttribute("tabindex", "0");
         // one id per form, so that submitting twice creates one batch
         String id = UUID.randomUUID().toString();
         AdminActionForm form = new AdminActionForm(
@@ -77,7 +104,8 @@ public record BatchLauncher(ProcessAdminContext context, Div container) {
                 },
                 new Paragraph(t("dry-run.lead") + " " + t("batch.effect." + action)),
                 details,
-                new NativeDetails(t("dry-run.which"), list));
+                caseList(numbers),
+                notes);
         return action == BatchAction.MIGRATE ? form.withConfirmation(t("migration.word")) : form;
     }
 

@@ -341,7 +341,7 @@ public interface ProcessAdminService {
             return new Request(suspended ? BatchAction.SUSPEND : BatchAction.RESUME, service, version, 0, Map.of());
         }
 
-        /** Selects the cases that a batch migrated, except those already covered by a {@link #confirmation}. */
+        /** Selects the cases that a batch migrated without approval, except those already covered by a {@link #confirmation}. */
         public static Request proposal(Batch migration) {
             Request done = migration.request();
             return new Request(BatchAction.PROPOSE, migration.id(), done.from(), done.to(), done.renamed());
@@ -357,9 +357,16 @@ public interface ProcessAdminService {
     /**
      * @param items the oldest items, at most {@link #MAX_ITEMS} per shard
      * @param remaining the number of further matches, which need another batch
+     * @param refused the cases that must stay on their version, at most {@link #MAX_ITEMS} per shard; they are not items
+     * @param deviations the items whose migration is not approved, with the reason. They are not final, and their
+     *     payments are not sent, until two people have recorded the migration.
      */
-    record DryRun(Request request, List<Item> items, long remaining) {
+    record DryRun(Request request, List<Item> items, long remaining, List<Failure> refused, List<Failure> deviations) {
         public static final int MAX_ITEMS = 2_000;
+
+        public DryRun(Request request, List<Item> items, long remaining) {
+            this(request, items, remaining, List.of(), List.of());
+        }
     }
 
     /** @param id an incident id or a case number */

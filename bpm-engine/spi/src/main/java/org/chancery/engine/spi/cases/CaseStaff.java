@@ -12,7 +12,7 @@ import org.chancery.engine.api.EngineException;
  * @param operators those who modified or migrated the case, or edited a variable
  * @param approvedByTwo whether different clerks have completed two user tasks that the model separates
  * @param unreviewedChange whether no other person has completed a department's task since an operator's change, which
- *     may have skipped or repeated an automatic check
+ *     may have skipped or repeated an automatic check. An approved migration does not count.
  */
 public record CaseStaff(Set<String> clerks, Set<String> operators, boolean approvedByTwo, boolean unreviewedChange) {
 
