@@ -52,7 +52,10 @@ abstract class ReleaseMigrationChecks extends AbstractReleaseChecks {
                     .containsExactly(2, List.of("examine"));
             CaseService.Step step = RelocationServiceFixture.steps(engine, number, "version-changed")
                     .getFirst();
-            assertThat(step.details()).containsEntry("release", id).containsKeys("proposer", "approver").containsEntry("approved", true);
+            assertThat(step.details())
+                    .containsEntry("release", id)
+                    .containsKeys("proposer", "approver")
+                    .containsEntry("approved", true);
         }
     }
 

@@ -1,14 +1,18 @@
 package org.chancery.engine;
 
-import org.chancery.engine.api.admin.ProcessAdminService.Request;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.ANALYST;
 import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
+import org.chancery.audit.conformance.ConformanceChecker;
+import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.api.model.ModelRevisionRef;
 import org.chancery.engine.api.workbench.ReleaseService;
 import org.chancery.engine.api.workbench.ReleaseService.MigrationPolicy;
@@ -32,7 +36,7 @@ class ReleaseMigrationTest {
                     .save(
                             ANALYST,
                             releaseDriver.lastRevision(draft),
-                            Map.of("letter_en.properties", "title=Note"),
+                            Map.of("letter.bpmn", ProcessAdminFixture.BPMN.replace("\"review\"", "\"examine\"")),
                             Set.of());
             String id = releaseDriver.release(
                     draft,
@@ -41,18 +45,29 @@ class ReleaseMigrationTest {
                             Optional.empty(),
                             MigrationPolicy.MIGRATE,
                             Optional.empty(),
-                            Map.of()));
+                            Map.of("review", "examine")));
             fixture.engine.close();
             fixture.start();
             ReleaseService releases = fixture.engine.service(ReleaseService.class);
             LicenceNodeFixture.awaitCondition(
                     "it is migrated", () -> releases.progress(AUDITOR, id).done() == 1);
             assertThat(fixture.conformanceFindings()).isEmpty();
+            assertThat(fixture.tokens(number)).containsExactly("examine");
+
+            ConformanceChecker misled = fixture.engine.newConformanceChecker();
+            assertThat(LongStream.range(0, fixture.engine.ledger().head().size())
+                            .mapToObj(leaf -> misled.check(
+                                    leaf,
+                                    new String(fixture.engine.ledger().record(leaf), UTF_8)
+                                            .replace("\"renamed\":{\"review\":\"examine\"}", "\"renamed\":{}")
+                                            .getBytes(UTF_8)))
+                            .flatMap(List::stream))
+                    .as("if the release had approved another mapping")
+                    .anyMatch(finding -> finding.toString().contains("was migrated manually"));
 
             Request proposal = Request.proposal(
                     fixture.batch(releases.progress(AUDITOR, id).batches().getFirst()));
             assertThat(fixture.operations().dryRun(AUDITOR, proposal).items()).isEmpty();
-            assertThat(fixture.engine.certifications().get(AUDITOR, number).findings()).isEmpty();
         }
     }
 }

@@ -61,14 +61,13 @@ class SafeMigrationTest {
     }
 
     private void deploy(String paths) {
-        StringBuilder body = new StringBuilder(Stream.of(paths.split("[, ]+"))
-                .distinct()
-                .map(this::element)
-                .collect(Collectors.joining()));
+        StringBuilder body = new StringBuilder(
+                Stream.of(paths.split("[, ]+")).distinct().map(this::element).collect(Collectors.joining()));
         for (String path : paths.split(", ")) {
             String[] ids = path.split(" ");
             for (int i = 1; i < ids.length; i++) {
-                body.append("<sequenceFlow id='%1$s-%2$s' sourceRef='%1$s' targetRef='%2$s'/>".formatted(ids[i - 1], ids[i]));
+                body.append("<sequenceFlow id='%1$s-%2$s' sourceRef='%1$s' targetRef='%2$s'/>"
+                        .formatted(ids[i - 1], ids[i]));
             }
         }
         String model = """
@@ -96,7 +95,8 @@ class SafeMigrationTest {
         operations.submitBatch(OPERATOR, batch, forced, ProcessAdminService.Reason.MODEL_CORRECTED);
         LicenceNodeFixture.awaitCondition(
                 "the batch ends",
-                () -> operations.findBatch(OPERATOR, batch).orElseThrow().state() == ProcessAdminService.State.FINISHED);
+                () -> operations.findBatch(OPERATOR, batch).orElseThrow().state()
+                        == ProcessAdminService.State.FINISHED);
         return operations.failures(OPERATOR, batch);
     }
 
@@ -105,6 +105,7 @@ class SafeMigrationTest {
             s a e                        | s set a get e                | missing-value    | get
             s a e                        | s fork a join e, fork b join | join-starves     | join
             s fork a join e, fork b join | s a b e                      | branches-collide | a
+            s fork a join e, fork b join | s fork a join e, fork b join, fork c join | join-starves | join
             s a e                        | s ask a hear e               | unsent-request   | ask
             """)
     void caseThatCouldNotContinueIsRefusedInThePreviewAndInTheBatch(String before, String after, String code, String at)
@@ -135,14 +136,17 @@ class SafeMigrationTest {
             s a check e | s check a e | past-differs | s
             s a check e | s a e       | step-dropped | check
             """)
-    void migrationPastACheckIsADeviationEvenIfItsRecordClaimsApproval(String before, String after, String code, String at)
-            throws InterruptedException {
+    void migrationPastACheckIsADeviationEvenIfItsRecordClaimsApproval(
+            String before, String after, String code, String at) throws InterruptedException {
         String number = startAndChange(before, after);
         assertThat(preview().deviations()).containsExactly(new Failure(number, "operation." + code, at));
         assertThat(migrate(number)).isEmpty();
-        assertThat(office.check(number).deviations()).extracting(CheckerFinding::code).containsExactly("migrated");
+        assertThat(office.check(number).deviations())
+                .extracting(CheckerFinding::code)
+                .containsExactly("migrated");
         String type = "\"type\":\"version-changed\"";
-        assertThat(new String(office.ledger.record(office.ledger.head().size() - 1))).contains(type);
+        assertThat(new String(office.ledger.record(office.ledger.head().size() - 1)))
+                .contains(type);
         assertThat(office.checkForged(number, record -> record.replace(type, type + ",\"approved\":true"))
                         .deviations())
                 .extracting(CheckerFinding::code)

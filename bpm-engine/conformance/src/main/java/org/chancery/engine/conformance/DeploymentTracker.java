@@ -1,12 +1,12 @@
 package org.chancery.engine.conformance;
 
-import org.chancery.engine.spi.conformance.ModuleChecker;
-import java.util.TreeMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.chancery.engine.spi.conformance.ModuleChecker;
 
 /**
  * Tracks where each process and decision first appears in the log: its deployment, or a case that uses it without one.
@@ -109,14 +109,17 @@ final class DeploymentTracker {
     static boolean isMigrationApproval(RecordStep step) {
         return step.type().equals("migration-approved")
                 && step.caseName().isEmpty()
-                && step.text(ModuleChecker.Event.PUBLIC).equals("whole");
+                && step.members().containsKey(ModuleChecker.Event.PUBLIC);
     }
 
     void recordMigrationApproval(RecordStep step) {
         Map<String, String> renamed = new TreeMap<>();
         step.object("renamed").forEach((from, to) -> renamed.put(from, String.valueOf(to)));
         mappings.putIfAbsent(
-                mappingKey(step.text("service"), step.members().get("from"), step.members().get("to")),
+                mappingKey(
+                        step.text("service"),
+                        step.members().get("from"),
+                        step.members().get("to")),
                 new ApprovedMapping(step.leaf(), renamed));
     }
 
@@ -196,7 +199,9 @@ final class DeploymentTracker {
         postdated.write(out);
         out.writeLong(mappings.size());
         mappings.forEach((key, mapping) -> {
-            out.writeString(key).writeLong(mapping.leaf()).writeLong(mapping.renamed().size());
+            out.writeString(key)
+                    .writeLong(mapping.leaf())
+                    .writeLong(mapping.renamed().size());
             mapping.renamed().forEach((from, to) -> out.writeString(from).writeString(to));
         });
     }

@@ -36,8 +36,8 @@ record MigrationApprovalChecker(
                 && process.completed.stream()
                         .allMatch(id -> describe(process.model.node(id)).equals(describe(target.node(id))))
                 && process.model.nodes().values().stream()
-                        .filter(node -> node.isSubprocess()
-                                || node.is(Kind.USER, Kind.TASK, Kind.RULE, Kind.CALL, Kind.CATCH))
+                        .filter(node ->
+                                node.isSubprocess() || node.is(Kind.USER, Kind.TASK, Kind.RULE, Kind.CALL, Kind.CATCH))
                         .allMatch(node -> target.node(node.id())
                                 .filter(kept -> kept.is(node.kind()))
                                 .isPresent());

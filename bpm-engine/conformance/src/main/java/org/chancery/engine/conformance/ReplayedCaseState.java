@@ -121,7 +121,7 @@ final class ReplayedCaseState {
     void move(ReplayedActivity activity, ReplayScope scope) {
         activity.scope.activities.remove(activity);
         activity.scope = scope;
-        scope.started = true;
+        scope.started |= !scope.multiInstanceBody; // a body has no start event
         scope.activities.add(activity);
         scope.owner.ifPresent(parent -> parent.awaitingChild = false);
         activities.put(activity.tag, activity);

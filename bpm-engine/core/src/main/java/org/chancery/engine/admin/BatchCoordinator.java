@@ -1,7 +1,5 @@
 package org.chancery.engine.admin;
 
-import org.chancery.engine.api.admin.ProcessAdminService.Failure;
-import org.chancery.ledger.SubjectKeyStore;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,15 +15,22 @@ import org.chancery.engine.api.admin.ProcessAdminService.BatchAction;
 import org.chancery.engine.api.admin.ProcessAdminService.BatchControl;
 import org.chancery.engine.api.admin.ProcessAdminService.Cause;
 import org.chancery.engine.api.admin.ProcessAdminService.DryRun;
+import org.chancery.engine.api.admin.ProcessAdminService.Failure;
 import org.chancery.engine.api.admin.ProcessAdminService.Item;
 import org.chancery.engine.api.admin.ProcessAdminService.Mapping;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.api.admin.ProcessAdminService.State;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.ledger.SubjectKeyStore;
 
 /** Finds the items that a request affects in one shard, and creates and controls its batch. */
-record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentResourceCache files, SubjectKeyStore keys, InstantSource clock) {
+record BatchCoordinator(
+        String shard,
+        RunningCaseOperations cases,
+        DeploymentResourceCache files,
+        SubjectKeyStore keys,
+        InstantSource clock) {
 
     DryRun dryRun(Connection connection, Request request) {
         if (request.act() == BatchAction.RETRY) {
@@ -88,7 +93,8 @@ record BatchCoordinator(String shard, RunningCaseOperations cases, DeploymentRes
 
     private CaseMigrator validateMigration(Connection connection, Request request) {
         CaseMigrator migrator = new CaseMigrator(connection, cases, files, keys, request);
-        migrator.plan(migrator.mappings(connection).stream().map(Mapping::element).toList());
+        migrator.plan(
+                migrator.mappings(connection).stream().map(Mapping::element).toList());
         return migrator;
     }
 

@@ -1,9 +1,8 @@
 package org.chancery.engine.admin;
 
-import org.chancery.ledger.SubjectKeyStore;
-import java.util.HashMap;
 import java.sql.Connection;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
+import org.chancery.ledger.SubjectKeyStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -123,14 +123,16 @@ final class BatchExecutor implements Runnable {
         }
     }
 
-    private void execute(Connection connection, StoredBatch stored, PendingItem item, Map<Request, CaseMigrator> migrators) {
+    private void execute(
+            Connection connection, StoredBatch stored, PendingItem item, Map<Request, CaseMigrator> migrators) {
         OperationContext operation = stored.operation();
         Request request = stored.batch().request();
         String id = item.id();
         switch (request.act()) {
             case RETRY -> incidents.retry(connection, operation, id);
             case MIGRATE -> {
-                CaseMigrator migrator = migrators.computeIfAbsent(request, first -> new CaseMigrator(connection, cases, files, keys, request));
+                CaseMigrator migrator = migrators.computeIfAbsent(
+                        request, first -> new CaseMigrator(connection, cases, files, keys, request));
                 if (migrator.migrate(connection, operation, id)) {
                     new BatchRepository(connection).markApproved(stored.batch().id(), item);
                 }

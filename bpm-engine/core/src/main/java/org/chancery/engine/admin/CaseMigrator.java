@@ -1,20 +1,11 @@
 package org.chancery.engine.admin;
 
-import org.chancery.engine.model.MigrationAnalyzer.Token;
-import org.chancery.engine.model.MigrationAnalyzer.Problem;
-import org.chancery.engine.model.MigrationAnalyzer.Position;
-import org.chancery.engine.model.MigrationAnalyzer;
-import org.chancery.engine.task.TaskAuthorizationSession;
-import org.chancery.engine.task.CaseStaffReader;
-import org.chancery.engine.deployment.OperatonDeploymentTarget;
-import org.operaton.bpm.engine.runtime.EventSubscription;
-import org.chancery.ledger.SubjectKeyStore;
-import java.util.Objects;
-import java.util.ArrayList;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,11 +15,19 @@ import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.admin.ProcessAdminService.Mapping;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.deployment.OperatonDeploymentTarget;
+import org.chancery.engine.model.MigrationAnalyzer;
+import org.chancery.engine.model.MigrationAnalyzer.Position;
+import org.chancery.engine.model.MigrationAnalyzer.Problem;
+import org.chancery.engine.model.MigrationAnalyzer.Token;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.model.ModelStep.Kind;
 import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.engine.task.CaseStaffReader;
+import org.chancery.engine.task.TaskAuthorizationSession;
+import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.impl.bpmn.behavior.ConditionalEventBehavior;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
@@ -38,6 +37,7 @@ import org.operaton.bpm.engine.migration.MigrationInstructionBuilder;
 import org.operaton.bpm.engine.migration.MigrationPlan;
 import org.operaton.bpm.engine.migration.MigrationPlanBuilder;
 import org.operaton.bpm.engine.migration.MigrationPlanValidationException;
+import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
@@ -64,7 +64,12 @@ final class CaseMigrator {
     private MigrationAnalyzer analyzer;
 
     /** @throws NotPermitted if the target version is not newer or a mapping is not allowed */
-    CaseMigrator(Connection connection, RunningCaseOperations cases, DeploymentResourceCache files, SubjectKeyStore keys, Request request) {
+    CaseMigrator(
+            Connection connection,
+            RunningCaseOperations cases,
+            DeploymentResourceCache files,
+            SubjectKeyStore keys,
+            Request request) {
         if (request.to() <= request.from()) { // an older version may lack a mandatory step
             throw new NotPermitted("operation.not-newer", Map.of());
         }
@@ -182,12 +187,15 @@ final class CaseMigrator {
      */
     Optional<Problem> check(Connection connection, CaseEntity file) {
         List<String> processes = findProcesses(file);
-        CasePositionReader reader = new CasePositionReader(connection, cases, keys);
+        MigrationPositionReader reader = new MigrationPositionReader(connection, cases, keys);
         List<Position> positions = new ArrayList<>();
         for (String process : processes) {
             Position position = reader.read(file, process, files.process(from));
             List<String> tokens = position.tokens().stream().map(Token::element).toList();
             requireMapped(tokens);
+            if (position.completed().isEmpty()) { // its start event has occurred under the old version
+                throw new NotPermitted("operation.incompatible-case", Map.of());
+            }
             requireTraceablePerformers(position.completed(), tokens);
             findRenamedMessage(process)
                     .or(() -> analyzer().findObstacle(position))

@@ -1,11 +1,5 @@
 package org.chancery.engine.admin;
 
-import org.chancery.engine.spi.record.BusinessTransition;
-import org.chancery.engine.spi.cases.CaseEventRecorder;
-import org.chancery.engine.keyvalue.KeyValueRepository;
-import org.chancery.engine.api.model.ModelFiles;
-import org.chancery.engine.api.json.JsonCodec;
-import java.util.TreeMap;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.time.Instant;
@@ -13,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
@@ -23,10 +18,15 @@ import org.chancery.engine.api.admin.ProcessAdminService.Item;
 import org.chancery.engine.api.admin.ProcessAdminService.Mapping;
 import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
+import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.engine.keyvalue.KeyValueRepository;
+import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.model.ModelStep.Kind;
 import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.record.BusinessTransition;
 
 /**
  * A migration that two people approved as part of a release (ADR 0046). It runs as a normal batch on behalf of the

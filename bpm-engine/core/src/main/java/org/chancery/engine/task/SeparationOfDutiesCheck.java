@@ -1,10 +1,10 @@
 package org.chancery.engine.task;
 
-import java.util.Optional;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;

@@ -1,7 +1,5 @@
 package org.chancery.engine.model;
 
-import org.chancery.engine.model.graph.BpmnScope;
-import org.chancery.engine.model.graph.BpmnNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,6 +11,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.expression.ExpressionSignature;
+import org.chancery.engine.model.graph.BpmnNode;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.chancery.engine.model.graph.GraphSearch;
 import org.chancery.engine.spi.expression.StaticType;
 import org.w3c.dom.Element;

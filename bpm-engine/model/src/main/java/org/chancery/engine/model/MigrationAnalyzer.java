@@ -125,8 +125,8 @@ public final class MigrationAnalyzer {
                 .filter(node -> pending.contains(node.id()) || !source.nodes().containsKey(node.id()))
                 .filter(node -> GraphSearch.reachable(Stream.of(node), MigrationAnalyzer::next).stream()
                         .filter(ahead::contains)
-                        .anyMatch(later ->
-                                later.is("receiveTask") || !later.isThrowing() && later.hasTrigger("message")))
+                        .anyMatch(
+                                later -> later.is("receiveTask") || !later.isThrowing() && later.hasTrigger("message")))
                 .map(node -> new Problem("operation.unsent-request", node.id()))
                 .findFirst();
     }
@@ -164,9 +164,8 @@ public final class MigrationAnalyzer {
 
     /** Returns where a token can go from a node, including into and out of subprocesses. */
     private static Stream<BpmnNode> next(BpmnNode node) {
-        Stream<BpmnNode> inside = node.isSubProcess()
-                ? node.scope().file().scopeOf(node.element()).starts().stream()
-                : Stream.empty();
+        Stream<BpmnNode> inside =
+                node.isSubProcess() ? node.scope().file().scopeOf(node.element()).starts().stream() : Stream.empty();
         Stream<BpmnNode> around = withOwners(node)
                 .flatMap(at -> Stream.concat(
                         at.successors(), at.scope().nodes().stream().filter(BpmnNode::isEventSubProcess)));
@@ -253,15 +252,16 @@ public final class MigrationAnalyzer {
         }
 
         private Stream<Problem> findFlowProblems(BpmnScope scope, List<Token> tokens) {
-            List<Token> moving = tokens.stream().filter(token -> !waitsAtJoin(token)).toList();
+            List<Token> moving =
+                    tokens.stream().filter(token -> !waitsAtJoin(token)).toList();
             List<BpmnNode> open = moving.stream()
                     .map(token -> nodes.get(token.element()))
                     .distinct()
                     .toList();
             Stream<String> repeated = open.stream()
                     .filter(one -> open.stream()
-                            .anyMatch(other ->
-                                    other != one && !Collections.disjoint(stepsBeforeJoin(one), stepsBeforeJoin(other))))
+                            .anyMatch(other -> other != one
+                                    && !Collections.disjoint(stepsBeforeJoin(one), stepsBeforeJoin(other))))
                     .map(BpmnNode::id);
             return Stream.concat(
                     problems("operation.join-starves", findStarvedJoins(scope, tokens, moving)),

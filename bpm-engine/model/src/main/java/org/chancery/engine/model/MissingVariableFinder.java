@@ -51,7 +51,8 @@ final class MissingVariableFinder {
             boolean present = position.variables().contains(variable.name())
                     || variable.scope() == Variable.CASE && position.fields().contains(variable.name());
             List<Read> failing = entry.getValue().stream()
-                    .filter(read -> present ? origin.neverFits(read) : !read.input().mayBeUnset())
+                    .filter(read ->
+                            present ? origin.neverFits(read) : !read.input().mayBeUnset())
                     .toList();
             Set<Point> unchanged = failing.isEmpty() ? Set.of() : reachWithoutWriting(variable, starts, awaited);
             return failing.stream()
@@ -63,7 +64,8 @@ final class MissingVariableFinder {
     private boolean neverFits(Read read) {
         List<Write> all = writes.getOrDefault(read.variable().name(), List.of());
         return !all.isEmpty()
-                && all.stream().noneMatch(write -> write.type().fits(read.input().type()));
+                && all.stream()
+                        .noneMatch(write -> write.type().fits(read.input().type()));
     }
 
     /** A condition is reported at the element that its flow leaves, since flows seldom have names. */
@@ -108,7 +110,8 @@ final class MissingVariableFinder {
         return GraphSearch.reachable(free, point -> {
             boolean sets = point.kind() == Kind.UNKNOWN
                     || point.kind() == Kind.EMPTY_LOOP
-                    || point.writes().stream().anyMatch(write -> write.variable().equals(variable));
+                    || point.writes().stream()
+                            .anyMatch(write -> write.variable().equals(variable));
             return point.next().stream().filter(next -> !sets).filter(next -> {
                 if (next.kind() != Kind.JOIN) {
                     return true;

@@ -31,9 +31,14 @@ final class NameLengthRule implements ModelRule.ElementRule {
             "formRef",
             "initiator");
 
-    /** Attributes with a list of names, each of which gets a row. */
-    private static final Set<String> LISTS =
-            Set.of("candidateUsers", "candidateGroups", "candidateStarterUsers", "candidateStarterGroups");
+    /** Attributes and properties with a list of names, each of which gets a row. */
+    private static final Set<String> LISTS = Set.of(
+            "candidateUsers",
+            "candidateGroups",
+            "candidateStarterUsers",
+            "candidateStarterGroups",
+            ProcessMetadataParser.WORKER_RESULTS,
+            MessageDeclarationParser.FIELDS);
 
     @Override
     public Stream<Finding> check(ParsedDeployment files, ModelFile file, Element element) {
@@ -48,10 +53,11 @@ final class NameLengthRule implements ModelRule.ElementRule {
             if (attribute.getNodeValue().length() > max) {
                 exceeded.put(name, max);
             }
-            if (LISTS.contains(name)
+            String list = name.equals("value") ? element.getAttribute("name") : name;
+            if (LISTS.contains(list)
                     && Stream.of(attribute.getNodeValue().split(","))
                             .anyMatch(entry -> entry.strip().length() > MAX_NAME)) {
-                exceeded.put(name, MAX_NAME);
+                exceeded.put(list, MAX_NAME);
             }
         });
         int max = BpmnDom.is(element, "timerEventDefinition")

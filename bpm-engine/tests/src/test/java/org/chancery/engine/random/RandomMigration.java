@@ -92,9 +92,10 @@ final class RandomMigration implements RandomIntervention {
         for (int change = random.nextInt(2); change < 2; change++) {
             List<MatchResult> flows = FLOW.matcher(xml).results().toList();
             MatchResult old = flows.get(random.nextInt(flows.size()));
-            String block = "<sequenceFlow id='%s' sourceRef='%s' targetRef='in#'/>".formatted(old.group(1), old.group(2))
-                    + BLOCKS.get(random.nextInt(BLOCKS.size()))
-                    + flow("out#", old.group(3));
+            String block =
+                    "<sequenceFlow id='%s' sourceRef='%s' targetRef='in#'/>".formatted(old.group(1), old.group(2))
+                            + BLOCKS.get(random.nextInt(BLOCKS.size()))
+                            + flow("out#", old.group(3));
             xml = xml.replace(old.group(), block.replace("#", String.valueOf(change)));
         }
         Map<String, String> files = new TreeMap<>(model.files);

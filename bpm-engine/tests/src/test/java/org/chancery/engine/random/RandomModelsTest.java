@@ -1,6 +1,5 @@
 package org.chancery.engine.random;
 
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.chancery.engine.EachDatabase;
@@ -41,9 +41,9 @@ class RandomModelsTest {
     private static final int MODELS_PER_NODE = 25; // deployments and scans slow down as a node fills
 
     /** Seeds that once failed, or those named in the property. */
-    private static final long[] REGRESSIONS = Stream.of(
-                    System.getProperty("chancery.random-models.seeds", "21,210,241,268,324,365,377,952,1019,1187,1505")
-                            .split(","))
+    private static final long[] REGRESSIONS = Stream.of(System.getProperty(
+                            "chancery.random-models.seeds", "21,168,210,220,241,268,324,365,377,952,1019,1187,1505")
+                    .split(","))
             .mapToLong(Long::parseLong)
             .toArray();
 

@@ -90,6 +90,7 @@ class DeploymentRestTest {
             LONG_en.properties | title=x                                | ``                | model.file-name-length
             a.form             | {"id":"LONG","components":[]}          | ``                | model.name-length
             a.bpmn             | camunda:candidateStarterGroups='a,LONG' | ``               | model.name-length
+            a.bpmn             | LONG                                   | ``                | model.name-length
             a.bpmn             | camunda:candidateStarterUsers='LONG'   | ``                | model.name-length
             a.bpmn             | ``                                     | deployment-source | model.deployment-name-length
             a.bpmn             | ``                                     | deployment-name   | model.deployment-name-length
@@ -97,11 +98,16 @@ class DeploymentRestTest {
     void nameThatWouldOverflowAColumnIsRefusedWithItsLimit(String file, String text, String part, String reason)
             throws Exception {
         String name = "n".repeat(260);
-        String content = !file.endsWith(".bpmn") ? text : """
+        String content = !file.endsWith(".bpmn")
+                ? text
+                : """
                 <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'
                   xmlns:camunda='http://camunda.org/schema/1.0/bpmn'><process id='long' isExecutable='true' %s>
-                  <startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='e'/><endEvent id='e'/>
-                </process></definitions>""".formatted(text);
+                  <startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='e'/>
+                  <serviceTask id='e' camunda:type='external' camunda:topic='it-work'><extensionElements>
+                    <camunda:properties><camunda:property name='workerResults' value='%s'/></camunda:properties>
+                  </extensionElements></serviceTask>
+                </process></definitions>""".formatted(text.contains("=") ? text : "", text.equals("LONG") ? text : "x");
         HttpResponse<String> refused = deploy(
                 "analyst",
                 file.replace("LONG", name),

@@ -1,16 +1,15 @@
 package org.chancery.console.batches;
 
-import org.chancery.engine.api.admin.ProcessAdminService.Failure;
-import java.util.TreeMap;
-import java.util.List;
 import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Pre;
 import com.vaadin.flow.router.QueryParameters;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
@@ -20,6 +19,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.admin.ProcessAdminService.BatchAction;
 import org.chancery.engine.api.admin.ProcessAdminService.DryRun;
+import org.chancery.engine.api.admin.ProcessAdminService.Failure;
 import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 import org.chancery.engine.api.admin.ProcessAdminService.Request;
 

@@ -1,6 +1,7 @@
 package org.chancery.engine.admin;
 
 import java.sql.Connection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,7 +23,7 @@ import org.operaton.bpm.engine.runtime.ActivityInstance;
 import org.operaton.bpm.engine.runtime.TransitionInstance;
 
 /** Reads what a migration needs to know about a process of a case. It reads no values. Requires a transaction. */
-record CasePositionReader(Connection connection, RunningCaseOperations cases, SubjectKeyStore keys) {
+record MigrationPositionReader(Connection connection, RunningCaseOperations cases, SubjectKeyStore keys) {
 
     /** The operations with which a token continues after its element has ended. */
     private static final Set<String> LEAVING = Set.of(
@@ -33,6 +34,7 @@ record CasePositionReader(Connection connection, RunningCaseOperations cases, Su
     Position read(CaseEntity file, String process, ProcessMetadata model) {
         return new Position(
                 tokens(cases.engine().getRuntimeService().getActivityInstance(process), model)
+                        .sorted(Comparator.comparing(Token::element))
                         .toList(),
                 cases.completed(process),
                 Set.copyOf(
@@ -60,13 +62,18 @@ record CasePositionReader(Connection connection, RunningCaseOperations cases, Su
     /** Returns a token that waits at an asynchronous continuation. */
     private static Token between(TransitionInstance token, ProcessMetadata model) {
         String element = RunningCaseOperations.modelElementId(token.getActivityId());
-        return Context.getCommandContext().getExecutionManager().findExecutionById(token.getExecutionId()).getJobs().stream()
+        return Context.getCommandContext()
+                .getExecutionManager()
+                .findExecutionById(token.getExecutionId())
+                .getJobs()
+                .stream()
                 .flatMap(job -> job.getJobHandlerConfiguration() instanceof AsyncContinuationConfiguration next
                         ? Stream.of(next)
                         : Stream.empty())
                 .map(next -> LEAVING.contains(next.getAtomicOperation())
                         ? new Token(element, Phase.AFTER, "")
-                        : new Token(element, Phase.BEFORE, arrival(model, element, String.valueOf(next.getTransitionId()))))
+                        : new Token(
+                                element, Phase.BEFORE, arrival(model, element, String.valueOf(next.getTransitionId()))))
                 .findFirst()
                 .orElse(new Token(element, Phase.BEFORE, ""));
     }
