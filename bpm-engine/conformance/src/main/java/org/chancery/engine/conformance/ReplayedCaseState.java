@@ -28,6 +28,9 @@ final class ReplayedCaseState {
     /** The personal fields that an entitled witness knows. */
     final Map<String, Object> fields = new HashMap<>();
 
+    /** True once anyone has changed the case by hand, other than by a migration that skipped nothing. */
+    boolean changed;
+
     boolean ended;
     Optional<Instant> endedAt = Optional.empty();
     /** The start of the retention period. The node that records the end can shift it by at most a minute. */
@@ -118,7 +121,7 @@ final class ReplayedCaseState {
     void move(ReplayedActivity activity, ReplayScope scope) {
         activity.scope.activities.remove(activity);
         activity.scope = scope;
-        scope.started = true;
+        scope.started |= !scope.multiInstanceBody; // a body has no start event
         scope.activities.add(activity);
         scope.owner.ifPresent(parent -> parent.awaitingChild = false);
         activities.put(activity.tag, activity);
