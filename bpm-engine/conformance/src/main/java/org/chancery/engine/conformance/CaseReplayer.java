@@ -207,6 +207,9 @@ final class CaseReplayer {
                                         models, deployments, feel, variables, recordState, findings)
                                 .check(step, scope));
             case "modified", "migrated", "moved" -> {
+                if (step.type().equals("migrated")) {
+ slaClock.onMigrated();
+}
                 if (!new InterventionChecker(state, recordState, models, deployments, findings).check(step)) {
                     stopCheckingFrom(step.leaf());
                 }

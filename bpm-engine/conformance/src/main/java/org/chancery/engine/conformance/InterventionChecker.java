@@ -11,9 +11,8 @@ import org.chancery.engine.spi.conformance.CheckerFinding;
 
 /**
  * Checks modifications and migrations by administrators and process operators. Unless it is an approved migration, each
- * is one deviation, which must be recorded like any other.
- * Its effects in the same record are checked against its instructions, and normal checking
- * then resumes.
+ * is one deviation, which must be recorded like any other. Its effects in the same record are checked against its
+ * instructions, and normal checking then resumes.
  */
 final class InterventionChecker {
 

@@ -61,6 +61,11 @@ final class SlaConformanceChecker {
         }
     }
 
+    /** A pause keeps its end, even if the step for which it began no longer waits for anyone in the new version. */
+    void onMigrated() {
+        automaticPauseEnd = Optional.empty();
+    }
+
     /** Returns whether an open step waits for the applicant or a party. */
     private boolean isWaitingForParticipant() {
         return state.scopes().stream()

@@ -22,6 +22,8 @@ import org.chancery.engine.model.MigrationAnalyzer.Problem;
 import org.chancery.engine.model.MigrationAnalyzer.Token;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.cases.CaseExtension;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.model.ModelStep;
 import org.chancery.engine.spi.model.ModelStep.Kind;
 import org.chancery.engine.spi.sql.Jdbc;
@@ -291,6 +293,7 @@ final class CaseMigrator {
         } catch (MigratingProcessInstanceValidationException invalid) {
             throw new NotPermitted("operation.incompatible-case", Map.of());
         }
+        CaseExtension.installed().forEach(module -> module.onCaseChanged(number, EngineTransaction::now));
         return approved;
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.chancery.engine.OfficeFixture;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.fixtures.TestActors;
 import org.junit.jupiter.api.function.Executable;
@@ -93,12 +94,7 @@ final class RandomCaseDriver {
                 .createTaskQuery()
                 .processInstanceId(process)
                 .list()) {
-            Actor actor = task.getAssignee() == null ? TestActors.AMR_LI : TestActors.FOUNDER;
-            actions.add(new Action(
-                    task.getTaskDefinitionKey(),
-                    () -> office.node
-                            .tasks()
-                            .complete(actor, task.getId(), model.inputs.get(task.getTaskDefinitionKey()))));
+            actions.add(new Action(task.getTaskDefinitionKey(), () -> complete(task)));
         }
         for (ExternalTask task : engine.getExternalTaskService()
                 .createExternalTaskQuery()
@@ -131,6 +127,16 @@ final class RandomCaseDriver {
                     () -> execute(job)));
         }
         return actions;
+    }
+
+    /** Does nothing while the task waits for an answer, which an intervention will give. */
+    private void complete(Task task) {
+        Actor actor = TestActors.FOUNDER.personId().equals(task.getAssignee()) ? TestActors.FOUNDER : TestActors.AMR_LI;
+        try {
+            office.node.tasks().complete(actor, task.getId(), model.inputs.get(task.getTaskDefinitionKey()));
+        } catch (EngineException.NotPermitted refused) {
+            assertThat(refused.code()).isIn("task.awaits-applicant", "task.awaits-approval");
+        }
     }
 
     private void work(ExternalTask task) throws Exception {

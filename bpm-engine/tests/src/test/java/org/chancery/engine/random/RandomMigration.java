@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class RandomMigration implements RandomIntervention {
 
     private static final Actor OPERATOR = TestActors.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
-    private static final Pattern FLOW =
+    static final Pattern FLOW =
             Pattern.compile("<sequenceFlow id='(\\w+)' sourceRef='(\\w+)' targetRef='(\\w+)'></sequenceFlow>");
 
     /** What replaces a flow. {@code #} makes the ids unique; the block starts at {@code in#} and ends at {@code out#}. */

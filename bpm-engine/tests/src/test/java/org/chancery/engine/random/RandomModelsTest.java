@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import org.chancery.engine.OfficeFixture;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.task.StandardAction;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.SevenDayCalendar;
 import org.chancery.engine.node.EngineNode;
@@ -81,6 +83,9 @@ class RandomModelsTest {
             for (long seed : LongStream.concat(seeds, extra).toArray()) {
                 generated++;
                 RandomModel model = new RandomModel(seed);
+                if (seed % 2 == 0 && LongStream.of(REGRESSIONS).noneMatch(failed -> failed == seed)) {
+                    RandomStandardAction.addReview(model, new Random(seed));
+                }
                 long from = office.ledger.head().size();
                 try {
                     run(office, model, seed, from);
@@ -107,7 +112,12 @@ class RandomModelsTest {
         office.deploy(model.files);
         deployed++;
         used.addAll(model.used);
-        List<RandomIntervention> interventions = List.of(new RandomMigration(office, model, new Random(~seed)));
+        List<RandomIntervention> interventions = new ArrayList<>();
+        interventions.add(new RandomMigration(office, model, new Random(~seed)));
+        for (StandardAction action : StandardAction.values()) {
+            Random own = new Random(new SplittableRandom(seed * 31 + action.ordinal()).nextLong());
+            interventions.add(new RandomStandardAction(office, action, own));
+        }
         Random random = new Random(seed);
         String number = new RandomCaseDriver(office, model, random, interventions).run();
         assertThat(office.check(number).deviations()).isEmpty();
