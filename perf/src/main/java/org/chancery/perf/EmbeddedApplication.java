@@ -10,7 +10,11 @@ public record EmbeddedApplication(AutoCloseable context) implements AutoCloseabl
     /** Starts the demo profile on a free port. */
     public static EmbeddedApplication start(Path data, String... settings) throws ReflectiveOperationException {
         String[] all = Stream.concat(
-                        Stream.of("--server.port=0", "--spring.profiles.active=demo", "--chancery.data=" + data),
+                        Stream.of(
+                                "--server.port=0",
+                                "--spring.profiles.active=demo",
+                                "--demo.outbox=false",
+                                "--chancery.data=" + data),
                         Stream.of(settings))
                 .toArray(String[]::new);
         return new EmbeddedApplication((AutoCloseable) Class.forName("org.springframework.boot.SpringApplication")

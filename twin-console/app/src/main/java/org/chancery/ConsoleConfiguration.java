@@ -14,6 +14,7 @@ import org.chancery.console.inbox.TaskPanelFactory;
 import org.chancery.console.privacy.ErasureFormatter;
 import org.chancery.console.security.OperatorToken;
 import org.chancery.console.security.SessionMessages;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
@@ -107,6 +108,11 @@ class ConsoleConfiguration {
     @Bean
     ModelTextCache modelTextCache(Engine engine) {
         return new ModelTextCache(engine);
+    }
+
+    @Bean
+    CaseWording caseWording(ModelTextCache models, MessageBundles messages) {
+        return new CaseWording(models, messages);
     }
 
     @Bean

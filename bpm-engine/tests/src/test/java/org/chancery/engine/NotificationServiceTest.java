@@ -265,7 +265,84 @@ class NotificationServiceTest {
             assertThat(all.contacts(applicant)).as("in both shards").containsExactly(other);
             all.unsubscribe(applicant, "mail");
             assertThat(all.contacts(applicant)).isEmpty();
+
+            assertThatChoicesAboutTheAccountsAddressHoldInEveryShard(engine);
         }
+    }
+
+    private static void assertThatChoicesAboutTheAccountsAddressHoldInEveryShard(ShardedEngine engine)
+            throws InterruptedException {
+        NotificationService all = engine.service(NotificationService.class);
+        Actor quiet = register(engine, "quiet@example.org");
+        all.unsubscribe(quiet, "mail");
+        RelocationServiceFixture.submit(
+                engine, quiet, "leave", RelocationServiceFixture.form("birch", "3101", "elsewhere"));
+        assertThat(all.list(quiet, 1).getFirst().deliveries()).isEmpty();
+
+        Actor mover = register(engine, "mover@example.org");
+        String east = RelocationServiceFixture.submit(
+                engine, mover, "leave", RelocationServiceFixture.form("aspen", "3101", "elsewhere"));
+        awaitCondition("the account's address", () -> !sentMessages(east).isEmpty());
+        Contact chosen = new Contact("mail", "new.home@example.org", "en");
+        channels.registerContact(all, mover, chosen);
+        String main = RelocationServiceFixture.submit(
+                engine, mover, "leave", RelocationServiceFixture.form("cedar", "6501", "elsewhere"));
+        awaitCondition("the chosen address", () -> !sentMessages(main).isEmpty());
+        assertThat(sentMessages(east)).map(letter -> letter.to().address()).containsOnly("mover@example.org");
+        assertThat(sentMessages(main)).map(Envelope::to).containsOnly(chosen);
+    }
+
+    /** Registers a citizen, who has thereby confirmed the address. */
+    private static Actor register(Engine engine, String email) {
+        engine.accounts().register(email, "Wu", "hash");
+        return engine.accounts().findByUsername(email).orElseThrow().actor();
+    }
+
+    @Test
+    void addressOfTheAccountGetsTheVeryFirstNotificationInBothLanguages() throws InterruptedException {
+        Actor citizen = register(fixture.engine, "first.case@example.org");
+        String number = fixture.submit(citizen);
+
+        awaitDelivery(citizen, DeliveryStatus.SENT);
+
+        assertThat(sentMessages(number)).isNotEmpty().allSatisfy(letter -> {
+            assertThat(letter.notification().kind()).isEqualTo(Kind.RECEIVED);
+            assertThat(letter.to().address()).isEqualTo("first.case@example.org");
+            assertThat(letter.texts()).containsOnlyKeys("zh-CN", "en");
+        });
+        assertThat(fixture.publicRecords()).doesNotContain("example.org");
+    }
+
+    @Test
+    void chosenAddressReplacesThatOfTheAccountAndUnsubscribingDoesNotBringItBack() {
+        Actor citizen = register(fixture.engine, "chooser@example.org");
+        fixture.submit(citizen);
+        Contact chosen = new Contact("mail", "chosen@example.org", "en");
+
+        channels.registerContact(notifications, citizen, chosen);
+        assertThat(notifications.contacts(citizen))
+                .filteredOn(contact -> contact.channel().equals("mail"))
+                .containsExactly(chosen);
+
+        notifications.unsubscribe(citizen, "mail");
+        fixture.submit(citizen);
+        assertThat(newest(citizen).deliveries()).containsOnlyKeys("slow");
+    }
+
+    @Test
+    void addressOfTheAccountIsNotUsedAfterErasure() {
+        Actor citizen = register(fixture.engine, "erased@example.org");
+        String number = fixture.submitAndGrant(citizen);
+        // This service asks for no personal data, so an address for another channel gives the case some to erase.
+        channels.registerContact(notifications, citizen, new Contact("slow", "other@example.org", "en"));
+        assertThat(notifications.contacts(citizen)).map(Contact::address).contains("erased@example.org");
+
+        ErasureService erasures = fixture.engine.erasures();
+        erasures.confirm(
+                SECOND_OFFICER,
+                erasures.request(OFFICER, number, citizen.personId(), ErasureService.LegalBasis.COURT_ORDER, false));
+
+        assertThat(notifications.contacts(citizen)).isEmpty();
     }
 
     @Test

@@ -192,12 +192,12 @@ class BusinessRegistrationBrowserIT {
         });
         clerks.forEach(clerk ->
                 BrowserRetry.awaitOrRetry(clerk, () -> new FormJsPage(clerk).submit(), clerk.locator(".notice-done")));
-        assertThat(founder.locator(".case-head .tag")).hasText("部分准予许可");
+        assertThat(founder.locator(".case-head .tag")).hasText("已登记，部分事项未办成");
         assertThat(founder.locator(".tokens li")).hasText(new String[] {"补办银行开户"});
 
         claimFirstTask(bank);
         new FormJsPage(bank).tick("通过").text("bankNumber", "YY-2026-0001").submitUntil(bank.locator(".notice-done"));
-        assertThat(founder.locator(".case-head .tag")).hasText("准予许可");
+        assertThat(founder.locator(".case-head .tag")).hasText("准予登记");
         assertThat(founder.locator(".tokens li")).hasCount(0);
     }
 

@@ -88,7 +88,7 @@ class CaseAndTaskPagesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"zh-CN,不予许可,审查,六十日,12345", "en,Refused,Refused after examination,60 days,for a person to review"})
+    @CsvSource({"zh-CN,不予登记,审查,六十日,12345", "en,Refused,Refused after examination,60 days,for a person to review"})
     void refusalAndItsReasonComeFirst(String language, String outcome, String reason, String appeal, String review) {
         Page page = console.openAs("founder", language, ColorScheme.LIGHT, 1280, 800);
         page.navigate("case/" + refused);
@@ -120,8 +120,11 @@ class CaseAndTaskPagesIT {
         assertThat(page.locator("chancery-diagram")).hasCount(0);
         screens.check(page, "tracker", "en");
 
-        page.locator(".proof-badge").click();
-        assertOnScreen(page, "[data-seal]");
+        assertThat(page.locator(".case-head"))
+                .not()
+                .containsText(Pattern.compile("issues|record|certif", Pattern.CASE_INSENSITIVE));
+        page.locator("#tab-proof").click();
+        assertThat(page.locator("[data-seal]")).isVisible();
         screens.check(page, "tab-proof", "en");
     }
 

@@ -66,6 +66,8 @@ public final class ConsoleFixture implements AutoCloseable {
                 "--server.port=0",
                 TestTimeConfiguration.MONDAY_MORNING,
                 "--spring.profiles.active=demo",
+                // Sending writes records in the background, which most tests do not expect.
+                "--demo.outbox=" + Boolean.getBoolean("demo.outbox"),
                 "--chancery.data=" + data,
                 "--" + QuietLedgerFixture.DEFER_LOGIN_RECORDS));
     }

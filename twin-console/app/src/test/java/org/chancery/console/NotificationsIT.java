@@ -86,6 +86,12 @@ class NotificationsIT {
     private void checkNotifications(Page founder, String number) throws Exception {
         founder.navigate("notifications");
         assertThat(founder.locator(".unread-count")).hasText("1 条未读");
+        assertThat(founder.locator(".told li")).containsText("电子邮件：已发送");
+        assertThat(founder.locator(".contact")).containsText("通知以中文和英文发送至 founder@example.org");
+        MimeMessage first = mail.getReceivedMessages()[0];
+        assertThat(first.getAllRecipients()[0].toString()).isEqualTo("founder@example.org");
+        assertThat(first.getContent().toString()).contains("已收件", "前告知进展", "We have received your application");
+        mail.purgeEmailFromAllMailboxes();
         founder.locator("#contact-mail").fill("chen");
         founder.getByText("发送验证码").click();
         assertThat(founder.locator(".contact .notice-problem")).containsText("无法向该地址发送通知");
@@ -111,10 +117,9 @@ class NotificationsIT {
 
         assertThat(founder.getByText("电子邮件：已发送")).hasCount(2);
         MimeMessage[] mails = mail.getReceivedMessages();
-        assertThat(mails).hasSize(2);
-        assertThat(mails[0].getContent().toString()).contains("已收件", "前告知进展");
-        assertThat(mails[1].getContent().toString()).contains("已办结", "行政复议");
-        assertThat(mails[1].getAllRecipients()[0].toString()).isEqualTo(ADDRESS);
+        assertThat(mails).hasSize(1);
+        assertThat(mails[0].getContent().toString()).contains("已办结：不予登记", "行政复议");
+        assertThat(mails[0].getAllRecipients()[0].toString()).isEqualTo(ADDRESS);
         screens.check(founder, "notifications", "zh-CN");
     }
 }

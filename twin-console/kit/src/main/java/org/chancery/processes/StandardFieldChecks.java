@@ -11,7 +11,7 @@ import org.chancery.rules.CitizenId;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.UnifiedSocialCreditCode;
 
-/** The checks that any form field may name. Their error codes are keys in the pack's texts. */
+/** The checks that any form field may name. The engine's bundles explain their error codes. */
 public final class StandardFieldChecks {
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Z}&&[^ ]]");

@@ -145,7 +145,11 @@ public record DefaultPartyService(
         }
         assurance.requireIdentity(
                 files.process(file.definitionId()).assurance(), actor.personId(), List.of(), Map.of());
-        return new Invitation(party, file.definitionId(), file.title());
+        return new Invitation(
+                party,
+                file.definitionId(),
+                file.title(),
+                assurance.findProfile(file.applicant()).names());
     }
 
     /** Any record counts, not only a completed task: also a claim, a document, a paused clock or a repair. */

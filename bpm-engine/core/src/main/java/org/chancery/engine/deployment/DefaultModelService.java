@@ -104,6 +104,13 @@ public final class DefaultModelService implements DeployedModels {
         return toVersion(requireDefinition(definitionId));
     }
 
+    @Override
+    public Optional<String> findLatestDefinitionId(String processKey) {
+        String sql = "select ID_ from ACT_RE_PROCDEF where KEY_ = ? and TENANT_ID_ is null"
+                + " order by VERSION_ desc fetch first 1 rows only";
+        return transactions.run(connection -> Jdbc.first(connection, sql, row -> row.getString(1), processKey));
+    }
+
     /** Unlike the query's own method, it does not parse each model to find its description. */
     private List<ProcessDefinition> list(ProcessDefinitionQuery query) {
         return transactions.run(connection -> Context.getCommandContext()

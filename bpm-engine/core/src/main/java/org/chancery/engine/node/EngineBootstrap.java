@@ -87,6 +87,7 @@ import org.chancery.engine.message.SendMessageDelegate;
 import org.chancery.engine.model.ModelRuleChecker;
 import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.module.ReleaseExtension;
+import org.chancery.engine.notification.AccountContactSession;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.operaton.ExceptionTranslator;
 import org.chancery.engine.organisation.StaffPositionInterceptor;
@@ -260,6 +261,7 @@ public final class EngineBootstrap {
         engine.setCustomSessionFactories(List.of(
                 TaskAuthorizationSession.factory(shard, config.clock()),
                 AuthorizedExternalTaskSelector.factory(),
+                AccountContactSession.factory(shard, config.channels()),
                 PersonalValueSession.factory(
                         keys, () -> shard.replica().models().files())));
         List<HistoryEventHandler> handlers = new ArrayList<>(engine.getCustomHistoryEventHandlers());

@@ -3,6 +3,7 @@ package org.chancery.engine.notification;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.Contact;
 import org.chancery.engine.persistence.CaseRepository;
@@ -17,6 +18,9 @@ import org.chancery.ledger.SubjectKeyStore;
  * Stores the notification channels of applicants in {@code CH_CONTACT}. The address is a hidden personal field of one
  * of the applicant's cases, so it is encrypted with their subject key and covered by erasure. The latest
  * {@link ContactVerification} is stored the same way, without a row in this table.
+ *
+ * <p>A person without a row for a channel gets the {@linkplain AccountContactSession account's address}. A row without
+ * a case turns that default off.
  */
 record ContactRepository(Connection connection) {
 
@@ -27,20 +31,39 @@ record ContactRepository(Connection connection) {
 
     private record ContactRow(String channel, String language, String caseNumber) {}
 
-    List<String> channels(String applicant) {
-        return findRows(applicant).stream().map(ContactRow::channel).toList();
+    /** Returns the channels through which the person is notified. */
+    List<String> channels(String person) {
+        return Stream.concat(
+                        findRows(person).stream().map(ContactRow::channel),
+                        findDefaults(person).map(Contact::channel))
+                .toList();
+    }
+
+    /** Returns whether the person has neither unsubscribed, nor chosen an address that this shard lacks. */
+    boolean isWanted(String person, String channel) {
+        return findRows(person).stream().anyMatch(row -> row.channel().equals(channel))
+                || !AccountContactSession.current().hasChosen(connection, person, channel);
+    }
+
+    boolean hasRow(String person, String channel) {
+        return Jdbc.exists(
+                connection, "select 1 from CH_CONTACT where APPLICANT_ = ? and CHANNEL_ = ?", person, channel);
     }
 
     /** Returns the contacts that can be decrypted; none after the applicant is erased. */
     List<Contact> findByApplicant(String applicant, SubjectKeyStore keys) {
-        return findRows(applicant).stream()
+        Stream<Contact> chosen = findRows(applicant).stream()
                 .flatMap(contactRow -> decrypt(
                         contactRow.caseNumber(),
                         fieldName(contactRow.caseNumber(), applicant, contactRow.channel()),
                         keys)
                         .map(address -> new Contact(contactRow.channel(), address, contactRow.language()))
-                        .stream())
-                .toList();
+                        .stream());
+        return Stream.concat(chosen, findDefaults(applicant)).toList();
+    }
+
+    private Stream<Contact> findDefaults(String person) {
+        return AccountContactSession.current().findDefaults(connection, person).stream();
     }
 
     Optional<ContactVerification> findVerification(AddressCase in, String channel, SubjectKeyStore keys) {
@@ -58,7 +81,13 @@ record ContactRepository(Connection connection) {
     /** The person's subject key must exist. */
     void put(AddressCase in, Contact contact, SubjectKeyStore keys) {
         encrypt(in, contact.channel(), contact.address(), keys);
-        Object[] values = {contact.language(), in.file().number(), in.person(), contact.channel()};
+        putRow(
+                in.person(),
+                new ContactRow(contact.channel(), contact.language(), in.file().number()));
+    }
+
+    private void putRow(String person, ContactRow row) {
+        Object[] values = {row.language(), row.caseNumber(), person, row.channel()};
         String update = "update CH_CONTACT set LANGUAGE_ = ?, CASE_NUMBER_ = ? where APPLICANT_ = ? and CHANNEL_ = ?";
         if (Jdbc.update(connection, update, values) == 0) {
             Jdbc.update(
@@ -69,13 +98,17 @@ record ContactRepository(Connection connection) {
     }
 
     /**
-     * Removes a contact. The encrypted address stays readable, as in the ledger, until its key is erased.
+     * Turns a channel off. An encrypted address stays readable, as in the ledger, until its key is erased.
      *
-     * @return {@code false} if there was none
+     * @return {@code false} if it was off already
      */
-    boolean remove(String applicant, String channel) {
-        String delete = "delete from CH_CONTACT where APPLICANT_ = ? and CHANNEL_ = ?";
-        return Jdbc.update(connection, delete, applicant, channel) > 0;
+    boolean turnOff(String person, String channel) {
+        String off = "select 1 from CH_CONTACT where APPLICANT_ = ? and CHANNEL_ = ? and CASE_NUMBER_ = ''";
+        if (Jdbc.exists(connection, off, person, channel)) {
+            return false;
+        }
+        putRow(person, new ContactRow(channel, "", ""));
+        return true;
     }
 
     private Optional<String> decrypt(String caseNumber, String field, SubjectKeyStore keys) {
@@ -98,7 +131,8 @@ record ContactRepository(Connection connection) {
     private List<ContactRow> findRows(String applicant) {
         return Jdbc.query(
                 connection,
-                "select CHANNEL_, LANGUAGE_, CASE_NUMBER_ from CH_CONTACT where APPLICANT_ = ? order by CHANNEL_",
+                "select CHANNEL_, LANGUAGE_, CASE_NUMBER_ from CH_CONTACT where APPLICANT_ = ? and CASE_NUMBER_ <> ''"
+                        + " order by CHANNEL_",
                 row -> new ContactRow(row.getString(1), row.getString(2), row.getString(3)),
                 applicant);
     }

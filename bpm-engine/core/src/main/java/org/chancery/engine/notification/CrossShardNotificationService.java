@@ -60,6 +60,15 @@ public interface CrossShardNotificationService extends NotificationService, Core
                 .filter(contact -> contact.channel().equals(channel))
                 .forEach(contact ->
                         applicantShards.stream().skip(1).forEach(shard -> shard.replicateContact(actor, contact)));
+        turnOffDefault(actor, channel, applicantShards);
+    }
+
+    /** Notes a choice in the main shard even if the person has no case there, because all shards look for it there. */
+    private void turnOffDefault(Actor actor, String channel, List<NotificationService> applicantShards) {
+        NotificationService main = serviceOf(shards().main());
+        if (!applicantShards.contains(main)) {
+            main.unsubscribe(actor, channel);
+        }
     }
 
     /**
@@ -79,7 +88,9 @@ public interface CrossShardNotificationService extends NotificationService, Core
 
     @Override
     default void unsubscribe(Actor actor, String channel) {
-        shardsWithCases(actor).forEach(shard -> shard.unsubscribe(actor, channel));
+        List<NotificationService> applicantShards = shardsWithCases(actor);
+        turnOffDefault(actor, channel, applicantShards);
+        applicantShards.forEach(shard -> shard.unsubscribe(actor, channel));
     }
 
     /**

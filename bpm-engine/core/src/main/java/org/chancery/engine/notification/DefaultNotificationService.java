@@ -225,7 +225,8 @@ public record DefaultNotificationService(
             Optional<ContactVerification> verification =
                     oldestCase.flatMap(file -> findValidVerification(connection, file, channel));
             verification.ifPresent(open -> contacts.put(oldestCase.orElseThrow(), open.invalidate(), keys));
-            if (contacts.remove(actor.personId(), channel) || verification.isPresent()) {
+            boolean known = channels().contains(channel) || contacts.hasRow(actor.personId(), channel);
+            if (known && contacts.turnOff(actor.personId(), channel) || verification.isPresent()) {
                 recordTransition(connection, "contact-removed", channel);
             }
             return channel;

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.ShardRegistry;
@@ -75,7 +77,7 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
         new NotificationRepository(connection).addForParty(subject, personId, NotificationService.Kind.TASK, at, due);
     }
 
-    /** Copies the applicant's addresses to the new case's shard if it has none. */
+    /** Copies the applicant's chosen addresses to the new case's shard, if it lacks them. */
     @Override
     public void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {
         if (shards.all().size() == 1) {
@@ -84,13 +86,15 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
         try {
             NotificationService target =
                     shards.engine(shards.shardOf(caseNumber)).service(NotificationService.class);
-            if (target.contacts(applicant).isEmpty()) {
-                shards.engines().stream()
-                        .flatMap(shard -> shard.service(NotificationService.class).contacts(applicant).stream())
-                        .distinct()
-                        .toList()
-                        .forEach(contact -> target.replicateContact(applicant, contact));
-            }
+            Set<String> present = target.contacts(applicant).stream()
+                    .map(NotificationService.Contact::channel)
+                    .collect(Collectors.toSet());
+            shards.engines().stream()
+                    .flatMap(shard -> shard.service(NotificationService.class).contacts(applicant).stream())
+                    .filter(contact -> !contact.isDefault() && !present.contains(contact.channel()))
+                    .distinct()
+                    .toList()
+                    .forEach(contact -> target.replicateContact(applicant, contact));
         } catch (EngineException e) {
             LOG.warn(
                     "Notifications for case {} will be shown but not sent until an address is set: {}",

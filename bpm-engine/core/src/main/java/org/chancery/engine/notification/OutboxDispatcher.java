@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.concurrent.DaemonThreads;
 import org.chancery.engine.api.model.ModelService;
@@ -117,11 +118,13 @@ public final class OutboxDispatcher implements Runnable {
         List<Item> due = outbox.findDue(channel.name(), clock.instant(), BATCH_SIZE);
         Map<Item, Envelope> messages = new HashMap<>();
         for (Item item : due) {
-            Optional<Envelope> message = buildMessage(connection, item);
-            message.ifPresent(found -> messages.put(item, found));
+            boolean subscribed = isSubscribed(connection, item);
+            if (subscribed) {
+                buildMessage(connection, item).ifPresent(found -> messages.put(item, found));
+            }
             outbox.claim(item, claimId);
             // If the outcome of this commit is unknown, nothing is sent and this default is recorded.
-            outcomes.put(item, isSubscribed(connection, item) ? Outcome.RETRY_LATER : Outcome.REFUSED);
+            outcomes.put(item, subscribed ? Outcome.RETRY_LATER : Outcome.REFUSED);
         }
         if (!due.isEmpty()) {
             CaseEventRecorder.annotate(
@@ -135,7 +138,7 @@ public final class OutboxDispatcher implements Runnable {
         CaseEntity file =
                 new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
         String recipient = new NotificationRepository(connection).findRecipient(item.caseNumber(), item.number());
-        return new ContactRepository(connection).channels(recipient).contains(channel.name())
+        return new ContactRepository(connection).isWanted(recipient, channel.name())
                 && !keys.isErased(recipient)
                 && new PartyRepository(connection)
                         .findSubjectId(file, recipient)
@@ -151,8 +154,12 @@ public final class OutboxDispatcher implements Runnable {
                 .findByApplicant(recipient, keys).stream()
                         .filter(contact -> contact.channel().equals(channel.name()))
                         .findFirst()
-                        .map(to -> new Envelope(
-                                to, notification, models.texts(notification.definitionId(), to.language())));
+                        .map(to -> new Envelope(to, notification, findTexts(notification, to.languages())));
+    }
+
+    private Map<String, Map<String, String>> findTexts(CaseNotification notification, List<String> languages) {
+        return languages.stream()
+                .collect(Collectors.toMap(tag -> tag, tag -> models.texts(notification.definitionId(), tag)));
     }
 
     private Outcome send(Envelope message) {

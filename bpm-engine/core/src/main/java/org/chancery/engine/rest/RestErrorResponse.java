@@ -114,6 +114,7 @@ record RestErrorResponse(int status, Optional<Integer> retryAfter, Map<String, O
                 return text;
             }
         }
-        return code; // a custom field check's code, whose text is in its service's bundle
+        // A custom field check has its text in its service's bundle. The member "reason" has the code.
+        return message("request.refused", Map.of(), requested);
     }
 }

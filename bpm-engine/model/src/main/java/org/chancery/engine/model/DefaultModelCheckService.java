@@ -56,7 +56,11 @@ public final class DefaultModelCheckService implements ModelCheckService {
             }
             List<Finding> warnings = new ArrayList<>(validator.warnings());
             warnings.addAll(validator.applyRules(WARNINGS));
-            (files.format() > PackManifest.FIRST_FORMAT ? errors : warnings).addAll(validator.applyRules(NEWER_RULES));
+            List<Finding> newer = files.format() > PackManifest.FIRST_FORMAT ? errors : warnings;
+            newer.addAll(validator.applyRules(NEWER_RULES));
+            if (errors.isEmpty()) { // the texts of a faulty model would only be follow-up errors
+                newer.addAll(validator.applyRules(List.of(new MissingTextRule(files, checker.fieldChecks()))));
+            }
             return new Result(
                     List.copyOf(errors), List.copyOf(warnings), validator.exceptions(), validator.publications());
         });

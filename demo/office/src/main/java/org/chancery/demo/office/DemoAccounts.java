@@ -11,6 +11,7 @@ import org.chancery.console.account.DemoCredentials;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.account.UserAccount.AssuranceLevel;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** The demo users: two verified citizens, a clerk in each department, and the supervisory roles. */
@@ -101,6 +102,9 @@ public final class DemoAccounts {
     private static final Map<String, String> IDENTIFIERS =
             Map.of("founder", "650102199003074516", "buyer", "650102199208154026");
 
+    /** Reserved by RFC 2606, so that no mail reaches a real person. */
+    private static final String MAIL_DOMAIN = "@example.org";
+
     private static final Set<Role> ROLES_IMPLYING_CLERK = Set.of(Role.SUPERVISOR, Role.CITY_OPERATOR);
 
     private static final Set<String> STAFF_WHO_APPLY = Set.of("trainee");
@@ -131,10 +135,10 @@ public final class DemoAccounts {
         for (DemoUser user : ALL) {
             Map<String, String> names = Map.of("zh", user.zh(), "en", user.en());
             UserAccount account = UserAccount.of(user.actor(), user.username(), names, hash);
-            accounts.add(Optional.ofNullable(IDENTIFIERS.get(user.username()))
-                    .map(number ->
-                            account.with(new UserAccount.Profile(names, UserAccount.AssuranceLevel.HIGH, number)))
-                    .orElse(account));
+            String number = IDENTIFIERS.getOrDefault(user.username(), "");
+            AssuranceLevel assurance = number.isEmpty() ? AssuranceLevel.LOW : AssuranceLevel.HIGH;
+            String email = user.actor().roles().contains(Role.APPLICANT) ? user.username() + MAIL_DOMAIN : "";
+            accounts.add(account.with(new UserAccount.Profile(names, assurance, number, Optional.empty(), email)));
         }
         Actor worker = new Actor(DemoCredentials.personId(WORKER), "it", Set.of(), Set.of("it-worker"));
         accounts.add(UserAccount.of(worker, WORKER, Map.of("zh", "演示程序", "en", "Demo worker"), hash));

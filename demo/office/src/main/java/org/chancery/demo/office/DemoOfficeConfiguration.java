@@ -17,7 +17,13 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 @AutoConfiguration
 @Profile("demo")
 @ConditionalOnBean(Engine.class)
-@Import({DemoConsoleModule.class, DemoProgress.class, DemoCaseGenerator.class, DemoExampleProvider.class})
+@Import({
+    DemoConsoleModule.class,
+    DemoProgress.class,
+    DemoCaseGenerator.class,
+    DemoExampleProvider.class,
+    DemoOutboxConfiguration.class
+})
 class DemoOfficeConfiguration {
 
     @Bean

@@ -40,7 +40,7 @@ class DisclosureRuleTest {
     }
 
     private ModelCheckService.Result check(ModelFiles pack) {
-        return node.service(ModelCheckService.class).check(ANALYST, pack);
+        return node.service(ModelCheckService.class).check(ANALYST, PlaceholderTexts.addTo(pack));
     }
 
     private static ModelFiles pack(String properties, String... steps) {

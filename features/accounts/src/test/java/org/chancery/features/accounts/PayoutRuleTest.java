@@ -146,7 +146,8 @@ class PayoutRuleTest {
                         "{\"format\":" + format + ",\"process\":\"spend\"}"));
     }
 
-    private static ModelCheckService.Result check(ModelFiles files) {
+    private static ModelCheckService.Result check(ModelFiles generated) {
+        ModelFiles files = PlaceholderTexts.addTo(generated);
         String model = files.filterBySuffix(".bpmn").firstKey();
         String declared = files.texts()
                 .get(model)

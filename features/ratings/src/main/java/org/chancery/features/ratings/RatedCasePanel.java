@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.form.CaseFieldsPanel;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.KeyValueList;
@@ -56,8 +57,9 @@ class RatedCasePanel extends Section implements ConsoleModule.CasePanel {
     private void show(RatingService.RatedCase subject) {
         CaseService.Summary rated = subject.summary();
         KeyValueList list = new KeyValueList();
-        list.addItem(getTranslation("case.number"), new Span((rated.number() + " " + rated.title()).strip()));
-        list.addItem(getTranslation("rated.outcome"), new Span(getTranslation("status." + rated.status())));
+        CaseWording wording = CaseWording.current();
+        list.addItem(getTranslation("case.number"), new Span(rated.number() + " " + wording.title(rated, getLocale())));
+        list.addItem(getTranslation("rated.outcome"), new Span(wording.status(rated, getLocale())));
         addDate(list, "case.started", Optional.of(rated.started()));
         addDate(list, "case.promised", rated.promised());
         addDate(list, "case.ended", rated.ended());

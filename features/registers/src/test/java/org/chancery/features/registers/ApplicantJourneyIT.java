@@ -86,7 +86,7 @@ class ApplicantJourneyIT {
         parcel.pressSequentially("elm");
         assertThat(page.locator("datalist option")).hasText(new String[] {"Elm Road"});
         page.locator("button.primary").click();
-        assertThat(page.locator("chancery-form")).containsText("Choose an entry from the list");
+        assertThat(page.locator("chancery-form")).containsText("We could not find this in our records");
         screens.screenshot(page, "lookup-error");
 
         parcel.fill(page.locator("datalist option").getAttribute("value"));

@@ -92,7 +92,26 @@ class MailChannelTest {
                         false,
                         Map.of(),
                         Map.of()),
-                Map.of("status.SUPPLEMENT_ASKED", "(the model's own words)"));
+                Map.of(language, Map.of("status.SUPPLEMENT_ASKED", "(the model's own words)")));
+    }
+
+    @Test
+    void closedCaseIsAnnouncedWithTheOutcomeOfItsServiceAndNeverWithTheSameWordTwice() {
+        NotificationService.CaseNotification closed = new NotificationService.CaseNotification(
+                NUMBER,
+                3,
+                "est:1",
+                NotificationService.Kind.CLOSED,
+                CaseService.Status.COMPLETED,
+                Instant.EPOCH,
+                Optional.empty(),
+                false,
+                Map.of(),
+                Map.of());
+
+        assertThat(FORMATTER.title(closed, Map.of("outcome.COMPLETED", "已支付"), MessageBundles.CHINESE))
+                .isEqualTo("已办结：已支付");
+        assertThat(FORMATTER.title(closed, Map.of(), MessageBundles.CHINESE)).isEqualTo("您的办件已办结");
     }
 
     @Test

@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -242,7 +244,7 @@ class BusinessRegistrationBundleTest {
     }
 
     @Test
-    void everyFaultOfAnIdentifierHasAText() throws IOException {
+    void platformExplainsEveryFaultOfAnIdentifier() {
         Set<String> codes = new TreeSet<>();
         for (CitizenId.ValidationError fault : CitizenId.ValidationError.values()) {
             codes.add("check.citizen-id." + fault.name().toLowerCase().replace('_', '-'));
@@ -251,8 +253,12 @@ class BusinessRegistrationBundleTest {
             codes.add("check.credit-code." + fault.name().toLowerCase().replace('_', '-'));
         }
         codes.addAll(List.of("check.company-name.empty", "check.company-name.characters"));
-        assertThat(texts("en").stringPropertyNames().stream().filter(key -> key.startsWith("check.")))
-                .containsExactlyInAnyOrderElementsOf(codes);
+        for (Locale language : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
+            assertThat(ResourceBundle.getBundle("org.chancery.engine.messages", language)
+                            .keySet())
+                    .filteredOn(key -> key.matches("check\\.(citizen-id|credit-code|company-name)\\..*"))
+                    .containsExactlyInAnyOrderElementsOf(codes);
+        }
         assertThat(checks.get("citizen-id").validate("650102199003074517"))
                 .contains("check.citizen-id.check-character");
         assertThat(checks.get("citizen-id").validate("650102199003074516")).isEmpty();

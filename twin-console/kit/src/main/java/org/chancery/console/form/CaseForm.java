@@ -96,6 +96,7 @@ public class CaseForm extends Component {
         if (!readOnly) {
             storageKey = UnsentInputStorage.storageKey(ui, schema);
             state.put("place", storageKey);
+            ui.getPage().addJavaScript("context://console/digits.js");
         }
         getElement().callJsFunction("show", state.toString());
         if (!readOnly && !state.findValues("fileHash").isEmpty()) {

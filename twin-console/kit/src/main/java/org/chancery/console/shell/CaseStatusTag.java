@@ -1,23 +1,24 @@
 package org.chancery.console.shell;
 
 import com.vaadin.flow.component.html.Span;
+import java.util.Locale;
+import java.util.Map;
 import org.chancery.engine.api.cases.CaseService;
 
-/** A tag that shows a case's public status. */
+/** A tag that shows a case's public status, in its service's own words: a traffic jam is neither granted nor refused. */
 public class CaseStatusTag extends Span {
 
-    public CaseStatusTag(CaseService.Status status) {
-        addClassNames(
-                "tag", "tag-" + status.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-'));
-        setText(getTranslation("status." + status));
+    public CaseStatusTag(CaseService.Status status, Map<String, String> modelTexts) {
+        addStyle(status);
+        setText(CaseWording.status(modelTexts, status, this::getTranslation));
     }
 
-    /** Uses the service's own label if it has one: a traffic jam is neither granted nor refused. */
     public CaseStatusTag(CaseService.Summary summary) {
-        this(summary.status());
-        String key = "outcome." + summary.service() + "." + summary.status();
-        if (!getTranslation(key).equals(key)) {
-            setText(getTranslation(key));
-        }
+        addStyle(summary.status());
+        setText(CaseWording.current().status(summary, getLocale()));
+    }
+
+    private void addStyle(CaseService.Status status) {
+        addClassNames("tag", "tag-" + status.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 }

@@ -18,6 +18,7 @@ public final class ModelTextCache {
 
     private final Map<String, List<DecisionModel>> decisions = new ConcurrentHashMap<>();
     private final Map<String, BpmnElementNames> diagrams = new ConcurrentHashMap<>();
+    private final Map<String, ProcessName> processNames = new ConcurrentHashMap<>();
     private final Map<String, ServiceOutline> outlines = new ConcurrentHashMap<>();
 
     public ModelTextCache(Engine engine) {
@@ -28,6 +29,21 @@ public final class ModelTextCache {
         String tag = languageTag(locale);
         return cache.computeIfAbsent(
                 tag + ' ' + definitionId, key -> engine.models().texts(definitionId, tag));
+    }
+
+    /** Returns the id of a process's latest version. Not cached, because a release changes it. */
+    public Optional<String> findLatestDefinition(String processKey) {
+        return engine.models().findLatestDefinitionId(processKey);
+    }
+
+    /** The key of a process, and its name in the diagram, or else its key. */
+    record ProcessName(String key, String name) {}
+
+    ProcessName processName(String definitionId) {
+        return processNames.computeIfAbsent(definitionId, id -> {
+            String key = engine.models().version(id).key();
+            return new ProcessName(key, diagram(id).names().getOrDefault(key, key));
+        });
     }
 
     public ServiceOutline outline(String definitionId) {

@@ -94,12 +94,6 @@ public class TabPanel extends Div {
         Optional.ofNullable(onOpen.get(selected)).ifPresent(Runnable::run);
     }
 
-    /** Selects a tab for the user and moves the focus to it. */
-    public void reveal(String name) {
-        open(name);
-        tabs.get(name).button().getElement().executeJs("this.focus(); this.scrollIntoView({inline: 'nearest'})");
-    }
-
     private void open(String name) {
         select(name);
         onChange.accept(name);

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.chancery.console.page.HtmlPage;
 import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.page.UniformRefusal;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.api.EngineException;
@@ -33,7 +34,8 @@ import org.springframework.web.bind.annotation.RestController;
 /** Shows a case's status to whoever has its number and tracking code. Both are posted, so that no URL holds them. */
 @RestController
 @AnonymousAllowed
-record TrackingController(PortalRenderer portal, ServiceDirectory directory, Engine engine, DateTimeFormats time) {
+record TrackingController(
+        PortalRenderer portal, ServiceDirectory directory, Engine engine, DateTimeFormats time, CaseWording wording) {
 
     private static final Pattern NUMBER = Pattern.compile("[\\w.-]{1,64}");
     private static final int MAX_CODE_LENGTH = 32;
@@ -103,8 +105,7 @@ record TrackingController(PortalRenderer portal, ServiceDirectory directory, Eng
             case SUPPLEMENT_ASKED -> page.t("track.action-needed");
             default -> page.t("track.decided");
         };
-        String status = page.find("outcome." + summary.service() + "." + summary.status())
-                .orElse(page.t("status." + summary.status()));
+        String status = wording.status(summary, page.locale());
         page.back("track", page.t("track.another"))
                 .heading(summary.number())
                 .add(

@@ -20,17 +20,16 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.CaseStatusTag;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.cases.CaseService;
-import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 
@@ -111,10 +110,9 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         }
         DataTable rows = DataTable.translated(
                 "cases.title", "case.number", "case.subject", "case.status", "case.started", "case.promised");
-        List<ModelService.Service> services = engine.models().services();
         Stream.concat(exact.stream(), found.stream().limit(PAGE_SIZE))
                 .distinct()
-                .forEach(summary -> addRow(rows, summary, services));
+                .forEach(summary -> addRow(rows, summary));
         list.add(rows, pager(found.size() > PAGE_SIZE));
     }
 
@@ -127,23 +125,12 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         return empty;
     }
 
-    /** A case without a title field is named after its process, which has a name in one language only. */
-    private String subject(CaseService.Summary summary, List<ModelService.Service> services) {
-        return services.stream()
-                .filter(service -> service.key().equals(summary.service()))
-                .map(ModelService.Service::titles)
-                .filter(titles -> summary.title().isEmpty() || titles.containsValue(summary.title()))
-                .map(titles -> ModelTextCache.localize(titles, getLocale()))
-                .findFirst()
-                .orElse(summary.title().isEmpty() ? "–" : summary.title());
-    }
-
-    private void addRow(DataTable rows, CaseService.Summary summary, List<ModelService.Service> services) {
+    private void addRow(DataTable rows, CaseService.Summary summary) {
         RouterLink number = new RouterLink(summary.number(), CaseView.class, summary.number());
         number.addClassName("case-number");
         rows.addRow(
                 number,
-                text(subject(summary, services)),
+                text(CaseWording.current().title(summary, getLocale())),
                 new CaseStatusTag(summary),
                 text(time.dateTime(summary.started(), getLocale())),
                 text(summary.promised()

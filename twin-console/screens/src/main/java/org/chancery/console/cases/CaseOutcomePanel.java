@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.form.CaseFieldsPanel;
-import org.chancery.console.shell.CaseStatusTag;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.CaseService.Status;
@@ -45,7 +45,7 @@ class CaseOutcomePanel extends Section {
         }
         Map<String, String> pack = texts.get(view.definitionId(), getLocale());
         ServiceOutline outline = texts.outline(view.definitionId());
-        headline.add(new H2(new CaseStatusTag(view.summary()).getText()));
+        headline.add(new H2(CaseWording.status(pack, status, this::getTranslation)));
         Optional.ofNullable(pack.get("status." + status)).ifPresent(text -> headline.add(new Paragraph(text)));
         List<CaseService.Field> fields = explanation(view, outline);
         if (!fields.isEmpty()) {

@@ -94,7 +94,7 @@ record CaseStepFormatter(
         return formatWith(
                 step,
                 switch (step.transition()) {
-                    case "status" -> translate("status." + fact(step, "status"));
+                    case "status" -> formatStatus(step);
                     case "decision" -> formatRules(step);
                     case "party-joined", "invitation-replaced" ->
                         texts.partyName(
@@ -138,6 +138,11 @@ record CaseStepFormatter(
     private String messageName(CaseService.Step step) {
         String name = String.valueOf(step.details().get("name"));
         return texts.get(definitionId, locale).getOrDefault("message." + name, name);
+    }
+
+    private String formatStatus(CaseService.Step step) {
+        String status = fact(step, "status");
+        return texts.get(definitionId, locale).getOrDefault("outcome." + status, translate("status." + status));
     }
 
     private String formatRules(CaseService.Step step) {

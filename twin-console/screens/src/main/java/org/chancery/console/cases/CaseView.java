@@ -14,7 +14,6 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
-import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.documents.DocumentPanelFactory;
@@ -22,6 +21,7 @@ import org.chancery.console.erasures.ApplicantErasurePanel;
 import org.chancery.console.form.CaseFieldsPanel;
 import org.chancery.console.privacy.ErasureFormatter;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ConsoleModule.Placement;
 import org.chancery.console.shell.DateTimeFormats;
@@ -113,7 +113,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         this.time = time;
         this.people = people;
         this.errors = errors;
-        this.header = new CaseHeader(shards, time, () -> tabs.reveal("proof"));
+        this.header = new CaseHeader(shards, time);
         this.clock = slaPanels.create();
         this.diagram = new CaseDiagram(engine, texts);
         this.status = new CaseStatusPanel(texts);
@@ -229,7 +229,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     private void render(ViewState now) {
         CaseService.View view = now.view();
         updateHistoryBanner(now);
-        setPageTitle(view.summary().title().isEmpty() ? number : view.summary().title());
+        setPageTitle(CaseWording.current().title(view.summary(), getLocale()));
         header.show(view.summary());
         boolean withdrawn = view.summary().status() == CaseService.Status.WITHDRAWN; // the office met no deadline
         clock.show(now.at() == NOW && !withdrawn ? number : "");
@@ -260,7 +260,6 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
      * not redrawn, because screen readers would announce it again.
      */
     private void updateHistoryBanner(ViewState now) {
-        header.showProof(Optional.of(now.certification().state()).filter(state -> now.at() == NOW));
         erasurePanel.show(number);
         erasurePanel.setVisible(erasurePanel.isVisible() && now.at() == NOW);
         if (announcedAt == now.at()) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
@@ -123,7 +124,7 @@ public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObs
             SlaStatus status = one.status();
             rows.addRow(
                     link,
-                    text(one.summary().title().isEmpty() ? "–" : one.summary().title()),
+                    text(CaseWording.current().title(one.summary(), getLocale())),
                     new SlaStatusTag(status, formatter),
                     text(formatTime(status.promised())),
                     text(formatTime(status.statutory())),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.document.DocumentService;
@@ -60,8 +61,8 @@ public class MentionsView extends AbstractConsoleView {
     private ListItem item(Mention mention) {
         String number = mention.caseNumber();
         ListItem item = new CaseCommentItem(context, mention.comment());
-        item.addComponentAsFirst(
-                new Anchor("case/" + number + "?tab=comments", (mention.title() + " " + number).strip()));
+        String title = CaseWording.current().title(mention.definitionId(), mention.title(), getLocale());
+        item.addComponentAsFirst(new Anchor("case/" + number + "?tab=comments", title + " " + number));
         if (!mention.isRead()) {
             NativeButton read = new NativeButton(t("papers.mention.read"), click -> {
                 feedback.runAndFocus(

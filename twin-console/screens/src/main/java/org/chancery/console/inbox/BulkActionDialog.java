@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.BackgroundTask;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
@@ -249,7 +250,8 @@ class BulkActionDialog extends HtmlContainer {
             UnorderedList cases = new UnorderedList();
             tasks.stream()
                     .limit(MAX_LISTED_PER_REASON)
-                    .forEach(task -> cases.add(new ListItem(task.caseNumber() + " " + task.title())));
+                    .forEach(task -> cases.add(new ListItem(
+                            task.caseNumber() + " " + CaseWording.current().title(task, getLocale()))));
             if (tasks.size() > MAX_LISTED_PER_REASON) {
                 cases.add(new ListItem(formatter.t("inbox.bulk.more", tasks.size() - MAX_LISTED_PER_REASON)));
             }

@@ -8,6 +8,7 @@ import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.CaseStatusTag;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.cases.CaseService.Summary;
@@ -43,7 +44,7 @@ final class CaseSearchResults extends Section {
         for (Summary one : found) {
             RouterLink number = new RouterLink(one.number(), CaseView.class, one.number());
             number.addClassName("case-number");
-            rows.addRow(number, new Span(one.title()), new CaseStatusTag(one));
+            rows.addRow(number, new Span(CaseWording.current().title(one, getLocale())), new CaseStatusTag(one));
         }
         add(rows);
         if (found.size() == InboxService.MAX_SEARCH_RESULTS) {

@@ -6,6 +6,7 @@ import com.vaadin.flow.router.RouterLink;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.task.InboxService.Column;
@@ -36,7 +37,7 @@ class InboxTaskRow extends ListItem {
         this.panels = panels;
         UserTaskService.Task task = row.task();
         id = task.id();
-        String about = task.title().isEmpty() ? task.caseNumber() : task.title();
+        String about = CaseWording.current().title(task, formatter.locale());
         checkbox = new HtmlCheckbox(
                 "pick-" + id, formatter.t("inbox.pick.one", formatter.name(task), about), onSelect.orElse(on -> {}));
         onSelect.ifPresent(allowed -> add(checkbox.withHiddenLabel()));

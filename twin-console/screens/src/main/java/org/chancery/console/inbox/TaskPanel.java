@@ -18,6 +18,7 @@ import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
 import org.chancery.console.form.TaskDraftControl;
 import org.chancery.console.form.TaskForm;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.Widgets;
@@ -87,7 +88,7 @@ class TaskPanel extends Div {
         RouterLink number = new RouterLink(task.caseNumber(), CaseView.class, task.caseNumber());
         number.addClassName("case-number");
         Paragraph caption = Widgets.styled(new Paragraph(number), "caption");
-        Span about = Widgets.styled(new Span(task.title()), "task-subject");
+        Span about = Widgets.styled(new Span(CaseWording.current().title(task, getLocale())), "task-subject");
         return Widgets.box("task-head", caption, new H2(name(task)), about);
     }
 

@@ -9,16 +9,14 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.OutputStream;
 import java.io.UnsupportedEncodingException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.chancery.console.delivery.MailSender;
+import org.chancery.console.delivery.MessageComposer;
 import org.chancery.console.notifications.SmtpProperties.Security;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.account.SecurityNotice;
@@ -32,7 +30,7 @@ import org.springframework.core.NestedExceptionUtils;
 /** Sends notifications as plain-text e-mail over SMTP (RFC 5321), with one connection each. Thread-safe. */
 public final class MailChannel implements NotificationChannel, MailSender {
 
-    public static final String NAME = "mail";
+    public static final String NAME = MessageComposer.MAIL;
 
     private static final Logger LOG = LoggerFactory.getLogger(MailChannel.class);
 
@@ -40,15 +38,9 @@ public final class MailChannel implements NotificationChannel, MailSender {
     private static final int AUTH_REQUIRED = 530;
 
     private static final String CHARSET = "UTF-8";
-    private static final String ATOM = "[\\w!#$%&'*+/=?^`{|}~-]+";
-    private static final String DOT_ATOM = ATOM + "(?:\\." + ATOM + ")*";
-    private static final Pattern MAILBOX = Pattern.compile(DOT_ATOM + "@[A-Za-z0-9-]+(?:\\.[A-Za-z0-9-]+)*");
-
-    /** RFC 5321, 4.5.3.1.3. */
-    private static final int MAX_ADDRESS_LENGTH = 254;
 
     private final SmtpProperties settings;
-    private final NotificationFormatter formatter;
+    private final MailComposer composer;
     private final Session session;
     private final InternetAddress sender;
     private final Optional<String> password;
@@ -56,7 +48,7 @@ public final class MailChannel implements NotificationChannel, MailSender {
     /** Does not contact the server. */
     public MailChannel(SmtpProperties settings, NotificationFormatter formatter) {
         this.settings = settings;
-        this.formatter = formatter;
+        this.composer = new MailComposer(formatter);
         this.session = createSession(settings);
         this.sender = parseSender(settings.from());
         this.password = settings.readPassword();
@@ -79,7 +71,7 @@ public final class MailChannel implements NotificationChannel, MailSender {
     private static InternetAddress parseSender(String from) {
         try {
             InternetAddress parsed = new InternetAddress(from.strip());
-            if (!isMailbox(parsed.getAddress())) {
+            if (!MailComposer.isMailbox(parsed.getAddress())) {
                 throw new AddressException("not a mailbox");
             }
             return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), CHARSET); // encodes the name
@@ -93,52 +85,32 @@ public final class MailChannel implements NotificationChannel, MailSender {
         return NAME;
     }
 
-    /** Accepts exactly one mailbox whose domain has a dot, with no display name, list or line break. */
     @Override
     public boolean accepts(String address) {
-        return isMailbox(address) && address.lastIndexOf('.') > address.indexOf('@');
-    }
-
-    private static boolean isMailbox(String address) {
-        return address.length() <= MAX_ADDRESS_LENGTH
-                && MAILBOX.matcher(address).matches();
+        return composer.accepts(address);
     }
 
     @Override
-    public Outcome send(Envelope message) {
-        return send(() -> compose(message));
+    public Outcome send(Envelope envelope) {
+        NotificationService.CaseNotification notification = envelope.notification();
+        return send(() -> {
+            MessageComposer.Message mail = composer.notification(envelope, settings.console());
+            return message(notification.id(), envelope.to(), notification.at(), mail.subject(), mail.text());
+        });
     }
 
     @Override
     public Outcome sendCode(NotificationService.Contact to, String code, Instant at) {
-        Locale locale = Locale.forLanguageTag(to.language());
-        MessageBundles texts = formatter.texts();
-        String subject = texts.getTranslation("mail.code.subject", locale);
-        String text = texts.getTranslation("mail.code", locale, code, NotificationService.CODE_VALIDITY.toMinutes())
-                + "\r\n\r\n" + texts.getTranslation("mail.code.why", locale);
-        return send(() -> message(UUID.randomUUID().toString(), to, at, subject, text));
+        MessageComposer.Message mail = composer.code(to, code);
+        return sendText(to.address(), Locale.forLanguageTag(to.language()), mail.subject(), mail.text(), at);
     }
 
-    /** Writes in both languages, because an account has none. */
     @Override
     public Outcome sendSecurityNotice(String email, SecurityNotice notice) {
-        MessageBundles texts = formatter.texts();
-        List<Locale> languages = List.of(MessageBundles.CHINESE, Locale.ENGLISH);
-        List<String> paragraphs = new ArrayList<>();
-        for (Locale locale : languages) {
-            paragraphs.add(formatter.time().dateTime(notice.at(), locale) + " · "
-                    + texts.getTranslation("security.notice." + notice.type(), locale));
-            paragraphs.add(texts.getTranslation("security.notices.text", locale));
-        }
-        if (!settings.console().isEmpty()) {
-            paragraphs.add(settings.console().replaceAll("/$", "") + "/account");
-        }
-        String subject = languages.stream()
-                .map(locale -> texts.getTranslation("security.notice.subject", locale))
-                .collect(Collectors.joining(" · "));
-        return accepts(email)
-                ? sendText(email, MessageBundles.CHINESE, subject, String.join("\r\n\r\n", paragraphs), notice.at())
-                : Outcome.REFUSED;
+        return composer.securityNotice(notice, settings.console())
+                .filter(mail -> accepts(email))
+                .map(mail -> sendText(email, MessageBundles.CHINESE, mail.subject(), mail.text(), notice.at()))
+                .orElse(Outcome.REFUSED);
     }
 
     @Override
@@ -160,35 +132,13 @@ public final class MailChannel implements NotificationChannel, MailSender {
         }
     }
 
-    private MimeMessage compose(Envelope message) throws MessagingException {
-        NotificationService.CaseNotification notification = message.notification();
-        Locale locale = Locale.forLanguageTag(message.to().language());
-        MessageBundles texts = formatter.texts();
-        String title = formatter.title(notification, locale);
-        List<String> paragraphs = new ArrayList<>(List.of(
-                texts.getTranslation(
-                        "mail.about",
-                        locale,
-                        notification.caseNumber(),
-                        formatter.time().dateTime(notification.at(), locale)),
-                title));
-        paragraphs.addAll(formatter.sentences(notification, message.texts(), locale));
-        if (!settings.console().isEmpty()) {
-            paragraphs.add(settings.console().replaceAll("/$", "") + "/case/" + notification.caseNumber());
-        }
-        paragraphs.add(texts.getTranslation("mail.why", locale));
-        String subject = title + " · " + notification.caseNumber();
-        String text = String.join("\r\n\r\n", paragraphs);
-        return message(notification.id(), message.to(), notification.at(), subject, text);
-    }
-
     /**
      * @param id forms the Message-ID together with the sender's domain
      * @throws AddressException if the id or recipient is not valid in a header
      */
     private MimeMessage message(String id, NotificationService.Contact to, Instant at, String subject, String text)
             throws MessagingException {
-        if (!id.matches(DOT_ATOM) || !accepts(to.address())) {
+        if (!id.matches(MailComposer.DOT_ATOM) || !accepts(to.address())) {
             throw new AddressException("the id or recipient is not valid in a header");
         }
         MimeMessage mail = new MimeMessage(session) {
@@ -203,7 +153,7 @@ public final class MailChannel implements NotificationChannel, MailSender {
         mail.setSubject(subject.replaceAll("\\p{Cc}", " "), CHARSET);
         mail.setText(text.replaceAll("\\R", "\r\n"), CHARSET);
         mail.setHeader("Content-Transfer-Encoding", "base64");
-        mail.setHeader("Content-Language", Locale.forLanguageTag(to.language()).toLanguageTag());
+        mail.setHeader("Content-Language", String.join(", ", to.languages()));
         mail.setHeader("Auto-Submitted", "auto-generated"); // RFC 3834: suppresses out-of-office replies
         mail.saveChanges();
         return mail;

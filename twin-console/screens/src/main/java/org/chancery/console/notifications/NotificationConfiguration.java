@@ -21,4 +21,20 @@ class NotificationConfiguration {
     MailChannel mailChannel(SmtpProperties settings, NotificationFormatter formatter) {
         return new MailChannel(settings, formatter);
     }
+
+    @Bean
+    MailComposer mailComposer(NotificationFormatter formatter) {
+        return new MailComposer(formatter);
+    }
+
+    @Bean
+    SmsComposer smsComposer(NotificationFormatter formatter, SmsProperties settings) {
+        return new SmsComposer(formatter, settings.countryCode());
+    }
+
+    @Bean
+    @ConditionalOnExpression("'${chancery.sms.url:}' != ''")
+    SmsChannel smsChannel(SmsProperties settings, SmsComposer composer, SmtpProperties mail) {
+        return new SmsChannel(settings, composer, settings.console().isEmpty() ? mail.console() : settings.console());
+    }
 }

@@ -8,6 +8,7 @@ import com.vaadin.flow.component.html.Section;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.delivery.MessageComposer;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
@@ -35,8 +36,14 @@ class NotificationContactForm extends Section {
         this.channel = channel;
         this.errors = errors;
         String name = getTranslation("channel." + channel);
+        boolean sms = channel.equals(MessageComposer.SMS);
         address = LabelledField.textInput(
-                "contact-" + channel, getTranslation("contact.address", name), getTranslation("contact.hint"));
+                "contact-" + channel,
+                sms ? getTranslation("contact.number") : getTranslation("contact.address", name),
+                getTranslation("contact.hint"));
+        if (sms) {
+            address.inputElement().setAttribute("inputmode", "tel").setAttribute("autocomplete", "tel");
+        }
         addClassName("contact");
         outcome.getElement().setAttribute("tabindex", "-1");
         save.addClassNames("action", "primary");

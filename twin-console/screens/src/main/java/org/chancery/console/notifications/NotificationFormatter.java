@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.cases.CaseService.Status;
@@ -15,10 +16,18 @@ import org.chancery.engine.api.notification.NotificationService.Kind;
 /** Formats notifications, with the same wording on screen and in every channel. */
 public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) {
 
-    /** Returns a one-line summary of the event. */
-    public String title(CaseNotification notification, Locale locale) {
-        String status = texts.getTranslation("status." + notification.status(), locale);
-        return texts.getTranslation("notification." + notification.kind(), locale, status);
+    /**
+     * Returns a one-line summary of the event.
+     *
+     * @param modelTexts the texts of the case's model, whose {@code outcome.STATUS} names the outcome
+     */
+    public String title(CaseNotification notification, Map<String, String> modelTexts, Locale locale) {
+        String outcome =
+                CaseWording.status(modelTexts, notification.status(), key -> texts.getTranslation(key, locale));
+        boolean redundant = notification.kind() == Kind.CLOSED
+                && outcome.equals(texts.getTranslation("status." + Status.COMPLETED, locale));
+        return texts.getTranslation(
+                redundant ? "notification.closed-plain" : "notification." + notification.kind(), locale, outcome);
     }
 
     /**

@@ -107,7 +107,7 @@ public class NotificationsView extends AbstractConsoleView implements BeforeEnte
 
     private ListItem item(NotificationService.CaseNotification notification) {
         Locale locale = getLocale();
-        H2 title = new H2(formatter.title(notification, locale));
+        H2 title = new H2(formatter.title(notification, texts.get(notification.definitionId(), locale), locale));
         ListItem item = new ListItem(title);
         if (!notification.read()) {
             Span newTag = text(t("notices.new"));

@@ -8,10 +8,12 @@ import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
+import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.ModelTextCache;
@@ -51,8 +53,15 @@ public class JoinCaseView extends AbstractConsoleView implements BeforeEnterObse
         feedback.report(errors, () -> {
             PartyService.Invitation invitation = parties.preview(CurrentUser.actor(), number, secret);
             String party = texts.partyName(invitation.definitionId(), invitation.party(), getLocale());
+            String title = CaseWording.current().title(invitation.definitionId(), invitation.title(), getLocale());
+            add(Widgets.lead(t("join.lead", party, title, number)));
+            Map<String, String> names = invitation.inviterNames();
+            if (!names.isEmpty()) {
+                String name =
+                        names.getOrDefault(getLocale().getLanguage(), ModelTextCache.localize(names, getLocale()));
+                add(new Paragraph(t("join.inviter", name)));
+            }
             add(
-                    Widgets.lead(t("join.lead", party, invitation.title(), number)),
                     new Paragraph(t("join.text")),
                     new ActionButton(
                                     "join",

@@ -4,6 +4,7 @@ import static org.chancery.engine.api.Actor.Role.APPLICANT;
 import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Command;
@@ -52,6 +53,9 @@ public interface PartyService {
     record Party(
             String name, Optional<String> personId, String subjectId, boolean invitable, Optional<String> invitation) {}
 
-    /** @param title the case title */
-    record Invitation(String party, String definitionId, String title) {}
+    /**
+     * @param title the case title
+     * @param inviterNames the names of the applicant's account by language; empty if it was erased
+     */
+    record Invitation(String party, String definitionId, String title, Map<String, String> inviterNames) {}
 }

@@ -257,7 +257,7 @@ public interface DocumentService {
      *
      * @param title the case title
      */
-    record Mention(String caseNumber, String title, Comment comment) {
+    record Mention(String caseNumber, String definitionId, String title, Comment comment) {
 
         public boolean isRead() {
             return !comment.unread();

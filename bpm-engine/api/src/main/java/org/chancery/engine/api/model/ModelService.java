@@ -33,6 +33,10 @@ public interface ModelService {
     @Permission(NODE)
     Version version(@RouteById String definitionId);
 
+    /** Returns the definition id of a process's latest version, even if it takes no applications. */
+    @Permission(PUBLIC)
+    Optional<String> findLatestDefinitionId(String processKey);
+
     /**
      * Validates and deploys files atomically. Any finding rejects the whole deployment, and unchanged files create no
      * new version.

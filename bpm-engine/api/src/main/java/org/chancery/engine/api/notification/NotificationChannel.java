@@ -44,11 +44,11 @@ public interface NotificationChannel {
         return Outcome.REFUSED;
     }
 
-    /** @param texts the texts of the case's model in the contact's language; see {@link ModelService#texts} */
+    /** @param texts the texts of the case's model, by each of the contact's languages; see {@link ModelService#texts} */
     record Envelope(
             NotificationService.Contact to,
             NotificationService.CaseNotification notification,
-            Map<String, String> texts) {}
+            Map<String, Map<String, String>> texts) {}
 
     enum Outcome {
         /** The remote system accepted the message. */

@@ -63,7 +63,10 @@ public interface NotificationService {
     @Permission(PUBLIC)
     List<String> channels();
 
-    /** Returns the user's verified contacts; empty once the user is erased. */
+    /**
+     * Returns the user's verified contacts; empty once the user is erased. The confirmed e-mail address of the account
+     * is among them, until the user confirms another address for that channel or unsubscribes from it.
+     */
     @Permission(SELF)
     List<Contact> contacts(Actor actor);
 
@@ -105,7 +108,7 @@ public interface NotificationService {
     @Command("notifications.replicate-contact")
     void replicateContact(Actor actor, Contact contact);
 
-    /** Stops sending to the user through a channel and invalidates its verification code. */
+    /** Stops sending through a channel, also to the account's address, and invalidates its verification code. */
     @Permission(SELF)
     @Command("notifications.unsubscribe")
     void unsubscribe(Actor actor, String channel);
@@ -167,8 +170,21 @@ public interface NotificationService {
         NOT_SENT
     }
 
-    /** @param language one of {@link #LANGUAGES} */
+    /** @param language one of {@link #LANGUAGES}, or {@link #ALL_LANGUAGES} for the address of an account */
     record Contact(String channel, String address, String language) {
+
+        /** The BCP 47 tag for several languages. An account has no language, so its address gets all of them. */
+        public static final String ALL_LANGUAGES = "mul";
+
+        /** Returns whether this is the account's address, which applies until the user makes a choice. */
+        public boolean isDefault() {
+            return language.equals(ALL_LANGUAGES);
+        }
+
+        /** Returns the languages of a message, in order. */
+        public List<String> languages() {
+            return isDefault() ? List.of("zh-CN", "en") : List.of(language);
+        }
 
         /** Omits the address, because arguments may be logged. */
         @Override

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.console.page.HtmlPage;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
@@ -103,7 +104,12 @@ final class DossierReport {
                                 context.models()
                                         .get(view.definitionId(), page.locale())
                                         .getOrDefault("title", summary.service())),
-                        Map.entry(page.t("report.status"), page.t("status." + summary.status())),
+                        Map.entry(
+                                page.t("report.status"),
+                                CaseWording.status(
+                                        context.models().get(view.definitionId(), page.locale()),
+                                        summary.status(),
+                                        page::t)),
                         Map.entry(page.t("report.started"), format(summary.started(), page)),
                         Map.entry(
                                 page.t("report.exported"),

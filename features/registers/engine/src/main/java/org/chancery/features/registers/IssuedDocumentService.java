@@ -116,7 +116,7 @@ public interface IssuedDocumentService {
             List<Field> fields) {}
 
     /** A document with the case that issued it. */
-    record OwnDocument(String caseNumber, String caseTitle, IssuedDocument document) {}
+    record OwnDocument(String caseNumber, String definitionId, String caseTitle, IssuedDocument document) {}
 
     /** @param value a case value; empty if its subject was erased. Fields that were never filled in are omitted. */
     record Field(String key, String label, Optional<Object> value) {}

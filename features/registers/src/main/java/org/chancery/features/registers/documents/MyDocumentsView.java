@@ -10,6 +10,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.IssuedDocumentService.OwnDocument;
@@ -55,7 +56,7 @@ public class MyDocumentsView extends AbstractConsoleView implements BeforeEnterO
                         own.document(),
                         new Anchor(
                                 "case/" + own.caseNumber(),
-                                own.caseTitle().isEmpty() ? own.caseNumber() : own.caseTitle()),
+                                CaseWording.current().title(own.definitionId(), own.caseTitle(), getLocale())),
                         Widgets.span(
                                 "muted",
                                 t(

@@ -81,7 +81,7 @@ class ProcessVariantList extends Div {
                 new Span(index == 0 ? getTranslation("insight.usual") : describeDifference(variant)));
         rows.addRow(
                 cell,
-                new CaseStatusTag(variant.outcome()),
+                new CaseStatusTag(variant.outcome(), texts),
                 new Span(formatter.count(variant.cases())),
                 new PercentageBar(variant.cases(), analysis.durations().count()),
                 new Span(formatter.duration(variant.durations().percentile(50))));

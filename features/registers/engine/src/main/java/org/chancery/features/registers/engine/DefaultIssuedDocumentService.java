@@ -47,14 +47,17 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         return context.transactions()
                 .run(connection -> new IssuedDocumentRepository(connection)
                         .findByHolder(actor.personId(), Math.max(offset, 0), Math.clamp(limit, 0, 100)).stream()
-                                .map(stored -> new OwnDocument(
-                                        stored.caseNumber(),
-                                        EngineTransaction.of(connection)
-                                                .cases()
-                                                .findByNumber(stored.caseNumber())
-                                                .orElseThrow()
-                                                .title(),
-                                        toDocument(connection, stored, List.of())))
+                                .map(stored -> {
+                                    CaseEntity file = EngineTransaction.of(connection)
+                                            .cases()
+                                            .findByNumber(stored.caseNumber())
+                                            .orElseThrow();
+                                    return new OwnDocument(
+                                            file.number(),
+                                            file.definitionId(),
+                                            file.title(),
+                                            toDocument(connection, stored, List.of()));
+                                })
                                 .toList());
     }
 

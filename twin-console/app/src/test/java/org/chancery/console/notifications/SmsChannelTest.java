@@ -1,0 +1,146 @@
+package org.chancery.console.notifications;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.chancery.engine.api.notification.NotificationChannel.Envelope;
+import org.chancery.engine.api.notification.NotificationChannel.Outcome;
+import org.chancery.engine.api.notification.NotificationService.Contact;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Sends text messages to a local HTTP server. */
+class SmsChannelTest {
+
+    private static final int NO_ANSWER = 0;
+    private static final Contact PHONE = new Contact("sms", "139 0991 2345", "zh-CN");
+
+    private record Request(String secret, String body) {}
+
+    private final List<Request> requests = new CopyOnWriteArrayList<>();
+    private HttpServer gateway;
+    private volatile int status = 202;
+
+    @BeforeEach
+    void start() throws IOException {
+        gateway = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        gateway.createContext("/", exchange -> {
+            String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            requests.add(new Request(exchange.getRequestHeaders().getFirst("Authorization"), body));
+            if (status != NO_ANSWER) {
+                exchange.getResponseHeaders().add("Location", "/elsewhere");
+                exchange.sendResponseHeaders(status, -1);
+                exchange.close();
+            }
+        });
+        gateway.start();
+    }
+
+    @AfterEach
+    void stop() {
+        gateway.stop(0);
+    }
+
+    private SmsChannel channel(Map<String, String> overrides) {
+        Map<String, String> values = new HashMap<>();
+        values.put("sms.url", "http://127.0.0.1:" + gateway.getAddress().getPort() + "/send");
+        overrides.forEach((name, value) -> values.put("sms." + name, value));
+        SmsProperties settings =
+                new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("sms", SmsProperties.class);
+        return new SmsChannel(
+                settings, new SmsComposer(MailChannelTest.FORMATTER, settings.countryCode()), "https://office.example");
+    }
+
+    private Outcome send(Map<String, String> settings) {
+        Envelope letter = MailChannelTest.letter("zh-CN");
+        try (SmsChannel channel = channel(settings)) {
+            return channel.send(new Envelope(PHONE, letter.notification(), letter.texts()));
+        }
+    }
+
+    @Test
+    void messageIsShortAndEndsWithTheLink(@TempDir Path directory) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "Bearer abc\n");
+
+        assertThat(send(Map.of("secret-file", secret.toString(), "fields.from", "12345")))
+                .isEqualTo(Outcome.SENT);
+
+        JsonNode body = JsonMapper.shared().readTree(requests.getFirst().body());
+        assertThat(requests.getFirst().secret()).isEqualTo("Bearer abc");
+        assertThat(body.path("to").asString()).isEqualTo("+8613909912345");
+        assertThat(body.path("from").asString()).isEqualTo("12345");
+        assertThat(body.path("text").asString())
+                .matches("【.+】.+\nhttps://office.example/case/EST-20261123-7F3K2Q")
+                .hasSizeLessThan(134); // two parts of a Chinese SMS
+    }
+
+    @Test
+    void codeGoesToAGatewayThatTakesFormsWithItsOwnFieldNames() {
+        Map<String, String> settings = Map.of("format", "form", "to-field", "To", "text-field", "Body", "secret", "k");
+        try (SmsChannel channel = channel(settings)) {
+            assertThat(channel.sendCode(PHONE, "12345678", Instant.EPOCH)).isEqualTo(Outcome.SENT);
+        }
+        assertThat(requests.getFirst().secret()).isEqualTo("k");
+        assertThat(URLDecoder.decode(requests.getFirst().body(), UTF_8))
+                .matches("Body=.*12345678.*&To=\\+8613909912345");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"307,RETRY_LATER", "400,REFUSED", "401,RETRY_LATER", "429,RETRY_LATER", "500,UNKNOWN", "503,RETRY_LATER"
+    })
+    void onlyWhatWasCertainlyNotSentIsRetried(int answer, Outcome expected) {
+        status = answer;
+        assertThat(send(Map.of())).isEqualTo(expected);
+        assertThat(requests).hasSize(1);
+    }
+
+    @Test
+    void silentGatewayTimesOutAndAnUnreachableOneIsRetried() {
+        status = NO_ANSWER;
+        assertThat(send(Map.of("timeout", "2s"))).isEqualTo(Outcome.UNKNOWN);
+        assertThat(send(Map.of("url", "http://127.0.0.1:1/"))).isEqualTo(Outcome.RETRY_LATER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "13909912345,true",
+        "+86 139-0991-2345,true",
+        "+447700900123,false",
+        "00447700900123,false",
+        "12345,false",
+        "a@b.cn,false"
+    })
+    void acceptsOnlyNumbersOfItsCountry(String address, boolean accepted) {
+        try (SmsChannel channel = channel(Map.of())) {
+            assertThat(channel.accepts(address)).isEqualTo(accepted);
+        }
+    }
+
+    @Test
+    void refusesAnUnencryptedGatewayAndAnUnboundedTimeout() {
+        assertThatThrownBy(() -> channel(Map.of("url", "http://sms.example/")))
+                .rootCause()
+                .hasMessageContaining("must use HTTPS");
+        assertThatThrownBy(() -> channel(Map.of("timeout", "0s"))).rootCause().hasMessageContaining("timeout");
+    }
+}
