@@ -208,8 +208,8 @@ final class CaseReplayer {
                                 .check(step, scope));
             case "modified", "migrated", "moved" -> {
                 if (step.type().equals("migrated")) {
- slaClock.onMigrated();
-}
+                    slaClock.onMigrated();
+                }
                 if (!new InterventionChecker(state, recordState, models, deployments, findings).check(step)) {
                     stopCheckingFrom(step.leaf());
                 }

@@ -138,8 +138,9 @@ final class RandomStandardAction implements RandomIntervention {
     public void forge(List<JsonNode> records) {
         records.stream()
                 .filter(record -> record.path("transitions").valueStream().anyMatch(this::isOfThisAction))
-                .forEach(record ->
-                        ((ObjectNode) record.get("actor")).put("key", "stranger").put("org", "tax"));
+                .forEach(record -> ((ObjectNode) record.get("actor"))
+                        .put("key", "stranger")
+                        .put("org", "tax"));
     }
 
     private boolean isOfThisAction(JsonNode event) {

@@ -26,6 +26,7 @@ import org.chancery.console.notifications.SmtpProperties.Security;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.notification.NotificationChannel.Envelope;
 import org.chancery.engine.api.notification.NotificationChannel.Outcome;
 import org.chancery.engine.api.notification.NotificationService;
@@ -79,6 +80,10 @@ class MailChannelTest {
     }
 
     static Envelope letter(String language) {
+        return letter(language, Optional.empty());
+    }
+
+    static Envelope letter(String language, Optional<NextAction> action) {
         return new Envelope(
                 new NotificationService.Contact("mail", "founder@example.org", language),
                 new NotificationService.CaseNotification(
@@ -92,8 +97,28 @@ class MailChannelTest {
                         false,
                         Map.of(),
                         Map.of(),
-                        Optional.empty()),
-                Map.of("status.SUPPLEMENT_ASKED", "(the model's own words)"));
+                        action),
+                Map.of(language, Map.of("status.SUPPLEMENT_ASKED", "(the model's own words)")));
+    }
+
+    @Test
+    void closedCaseIsAnnouncedWithTheOutcomeOfItsServiceAndNeverWithTheSameWordTwice() {
+        NotificationService.CaseNotification closed = new NotificationService.CaseNotification(
+                NUMBER,
+                3,
+                "est:1",
+                NotificationService.Kind.CLOSED,
+                CaseService.Status.COMPLETED,
+                Instant.EPOCH,
+                Optional.empty(),
+                false,
+                Map.of(),
+                Map.of(),
+                Optional.empty());
+
+        assertThat(FORMATTER.title(closed, Map.of("outcome.COMPLETED", "已支付"), MessageBundles.CHINESE))
+                .isEqualTo("已办结：已支付");
+        assertThat(FORMATTER.title(closed, Map.of(), MessageBundles.CHINESE)).isEqualTo("您的办件已办结");
     }
 
     @Test

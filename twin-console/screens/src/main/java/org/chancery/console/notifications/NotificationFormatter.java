@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.NextActionFormatter;
@@ -19,10 +20,18 @@ public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) 
 
     private static final Set<Kind> REQUESTS = Set.of(Kind.ASKED, Kind.TASK, Kind.REMINDER);
 
-    /** Returns a one-line summary of the event. */
-    public String title(CaseNotification notification, Locale locale) {
-        String status = texts.getTranslation("status." + notification.status(), locale);
-        String title = texts.getTranslation("notification." + notification.kind(), locale, status);
+    /**
+     * Returns a one-line summary of the event.
+     *
+     * @param modelTexts the texts of the case's model, whose {@code outcome.STATUS} names the outcome
+     */
+    public String title(CaseNotification notification, Map<String, String> modelTexts, Locale locale) {
+        String outcome =
+                CaseWording.status(modelTexts, notification.status(), key -> texts.getTranslation(key, locale));
+        boolean redundant = notification.kind() == Kind.CLOSED
+                && outcome.equals(texts.getTranslation("status." + Status.COMPLETED, locale));
+        String title = texts.getTranslation(
+                redundant ? "notification.closed-plain" : "notification." + notification.kind(), locale, outcome);
         return notification.action().isEmpty() || REQUESTS.contains(notification.kind())
                 ? title
                 : texts.getTranslation("notification.action.title", locale, title);
