@@ -324,6 +324,7 @@ class StandardActionsTest {
         PackSandbox.play(interpreter, "1 minutes pass");
         actions.sendMessage(LI, number, "On Friday.");
 
+        assertThat(engine.documents().mentions(LI)).singleElement().matches(DocumentService.Mention::fromApplicant);
         assertThat(engine.documents().unreadMentions(LI)).isOne();
         assertThat(newestNotification().kind()).isEqualTo(NotificationService.Kind.MESSAGE);
         assertThat(actions.correspondence(APPLICANT, number).messages())

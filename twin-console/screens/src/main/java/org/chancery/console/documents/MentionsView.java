@@ -62,7 +62,8 @@ public class MentionsView extends AbstractConsoleView {
         String number = mention.caseNumber();
         ListItem item = new CaseCommentItem(context, mention.comment());
         String title = CaseWording.current().title(mention.definitionId(), mention.title(), getLocale());
-        item.addComponentAsFirst(new Anchor("case/" + number + "?tab=comments", title + " " + number));
+        String tab = mention.fromApplicant() ? "messages" : "comments";
+        item.addComponentAsFirst(new Anchor("case/" + number + "?tab=" + tab, title + " " + number));
         if (!mention.isRead()) {
             NativeButton read = new NativeButton(t("papers.mention.read"), click -> {
                 feedback.runAndFocus(

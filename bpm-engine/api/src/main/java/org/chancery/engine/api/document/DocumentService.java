@@ -256,8 +256,9 @@ public interface DocumentService {
      * A comment that mentions the user.
      *
      * @param title the case title
+     * @param fromApplicant whether it is the applicant's message or answer, not a colleague's comment
      */
-    record Mention(String caseNumber, String definitionId, String title, Comment comment) {
+    record Mention(String caseNumber, String definitionId, String title, Comment comment, boolean fromApplicant) {
 
         public boolean isRead() {
             return !comment.unread();
