@@ -31,14 +31,14 @@ public record DeadlineNotifier(TransactionRunner transactions, DeploymentResourc
     }
 
     /** @param batch returns the number of cases that it has changed */
-    private void runBatches(String eventType, ToIntFunction<Connection> batch) {
+    private void runBatches(String type, ToIntFunction<Connection> batch) {
         int count = BATCH_SIZE;
         for (int records = 0; count == BATCH_SIZE && records < MAX_BATCHES_PER_RUN; records++) {
             count = transactions.run(connection -> {
                 int cases = batch.applyAsInt(connection);
                 if (cases > 0) {
                     CaseEventRecorder.annotate(
-                            connection, new BusinessTransition(eventType, clock.instant()).with("count", cases));
+                            connection, new BusinessTransition(type, clock.instant()).with("count", cases));
                 }
                 return cases;
             });

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
@@ -28,6 +29,12 @@ final class SeparationOfDutiesCheck {
 
     /** The pseudo person id that marks a step as void, because the case was sent back over it. */
     private static final String VOID = "-";
+
+    /** The pseudo element id of a migration that skipped nothing. It needs no review. */
+    static final String EQUIVALENT_MIGRATION = INTERVENTION + "equivalent";
+
+    /** The same for a migration that a release has approved. */
+    static final String RELEASED_MIGRATION = INTERVENTION + "released";
 
     record Involvement(ProcessStepRef step, String person) {
 
@@ -112,16 +119,20 @@ final class SeparationOfDutiesCheck {
         return new Involvement(step, VOID);
     }
 
-    /** Called before the process is modified or migrated. */
-    void onIntervention() {
+    /**
+     * Called before the process is modified or migrated.
+     *
+     * @param approved the pseudo element id, if it is an approved migration
+     */
+    void onIntervention(Optional<String> approved) {
         ActorContext.current().map(Actor::personId).ifPresent(person -> {
             String caseKey = CaseLock.acquire(execution);
             if (involvementsOf(person).anyMatch(involvement -> separated.contains(involvement.step()))) {
                 throw new NotPermitted("task.four-eyes-modification", Map.of());
             }
             // record it even if no steps are separated yet, because the target version may separate some
-            long others = countOthers(findStaffPerformers(), person);
-            record(caseKey, new Involvement(new ProcessStepRef(process, INTERVENTION + others), person));
+            String element = approved.orElseGet(() -> INTERVENTION + countOthers(findStaffPerformers(), person));
+            record(caseKey, new Involvement(new ProcessStepRef(process, element), person));
         });
     }
 
