@@ -116,7 +116,7 @@ public final class CaseStarter {
         ProcessDefinition definition = models.requireLatestActive(service);
         ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
         FormSchema form = startForm(definition);
-        Map<String, Object> values = input.validate(form, entered);
+        Map<String, Object> values = input.validateWithoutDocuments(form, entered);
         AssuranceRequirement requirement =
                 models.files().process(definition.getId()).assurance();
         assurance.requireIdentity(requirement, applicant.personId(), form.fields(), values);

@@ -22,6 +22,7 @@ import org.chancery.engine.nextaction.NextActionReader;
 import org.chancery.engine.persistence.CaseLeafRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.engine.template.StartClockTask;
@@ -41,11 +42,17 @@ public record DefaultPublicCaseService(
     @Override
     public Guide guide(String definitionId) {
         ProcessMetadata process = files.process(definitionId);
+        List<FormField> fields = process.startForm().stream()
+                .flatMap(form -> files.form(definitionId, form).fields().stream())
+                .toList();
         return new Guide(
-                process.startForm().stream()
-                        .flatMap(form -> files.form(definitionId, form).fields().stream())
-                        .filter(field -> field.limits().required() && !field.readOnly())
+                fields.stream()
+                        .filter(field -> field.limits().required() && !field.readOnly() && !field.takesFiles())
                         .map(field -> new Field(field.key(), field.label()))
+                        .toList(),
+                fields.stream()
+                        .filter(FormField::takesFiles)
+                        .map(field -> new DeclaredDocument(new Field(field.key(), field.label()), need(field.limits())))
                         .toList(),
                 process.taskGroups().values().stream()
                         .flatMap(groups -> groups.stream().sorted())
@@ -58,6 +65,13 @@ public record DefaultPublicCaseService(
                                 task instanceof StartClockTask start ? Stream.of(start.limits()) : Stream.empty())
                         .findFirst(),
                 process.legalBasis());
+    }
+
+    private static Need need(FormField.Constraints limits) {
+        if (limits.required()) {
+            return limits.hiddenIf().isEmpty() ? Need.ALWAYS : Need.SOMETIMES;
+        }
+        return limits.requiredIf().isPresent() ? Need.SOMETIMES : Need.OPTIONAL;
     }
 
     @Override

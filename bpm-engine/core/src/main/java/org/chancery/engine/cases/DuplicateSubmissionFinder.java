@@ -72,7 +72,7 @@ final class DuplicateSubmissionFinder {
                 .startForm()
                 .map(form -> models.files().form(caseEntity.definitionId(), form))
                 .map(form -> SubmittedPersonalData.ofStartForm(
-                                form, input.validate(form, entered), CaseSubjectIds.of(caseEntity))
+                                form, input.validateWithoutDocuments(form, entered), CaseSubjectIds.of(caseEntity))
                         .persons())
                 .orElse(Set.of());
     }

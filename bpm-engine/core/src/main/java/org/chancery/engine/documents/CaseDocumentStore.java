@@ -37,6 +37,7 @@ import org.chancery.engine.spi.privacy.JointSubjectKey;
 record CaseDocumentStore(
         DocumentContext context,
         DocumentAccessPolicy accessPolicy,
+        DocumentChecklistReader checklist,
         DocumentContentStore contents,
         UploadValidator validator,
         UploadQuotaChecker quota) {
@@ -95,9 +96,9 @@ record CaseDocumentStore(
                 .orElseGet(() -> row.toRedactedDocument(context.unreadableState(row.encryptedLabel())));
     }
 
-    String attach(Actor actor, String number, String name, byte[] content, Set<String> about) {
+    String attach(Actor actor, String number, String field, String name, byte[] content, Set<String> about) {
         Actor owner = context.transactions().run(connection -> ownerOfUpload(connection, actor, number));
-        return quota.runSerially(owner.personId(), () -> store(actor, owner, number, name, content, about));
+        return quota.runSerially(owner.personId(), () -> store(actor, owner, number, field, name, content, about));
     }
 
     /** What a counter clerk adds right after applying belongs to the applicant. The record still names the clerk. */
@@ -114,17 +115,21 @@ record CaseDocumentStore(
     }
 
     /** Writes the command's own record last, so its presence proves that all parts are stored. */
-    private String store(Actor actor, Actor owner, String number, String name, byte[] content, Set<String> about) {
+    private String store(
+            Actor actor, Actor owner, String number, String field, String name, byte[] content, Set<String> about) {
         UUID commandId = CommandIdContext.nextOrRandom();
         String id = RecordId.format(commandId);
-        Set<String> persons = context.transactions().run(connection -> {
+        record Target(Set<String> persons, boolean isChecklistItem) {}
+        Target target = context.transactions().run(connection -> {
             CaseViewer author =
                     requireCanAttach(connection, context.requireViewer(connection, owner, number), content.length);
-            return context.parties(connection, author).subjectsForDocument(about, name);
+            return new Target(
+                    context.parties(connection, author).subjectsForDocument(about, name),
+                    checklist.accepts(connection, author, field));
         });
         Type type = validator.requireAllowedType(content);
         boolean scanned = validator.scan(number, content);
-        JointSubjectKey key = context.requireJointKey(persons);
+        JointSubjectKey key = context.requireJointKey(target.persons());
         String address = key.contentAddress(number, content);
         contents.store(actor, owner, number, address, key, content);
 
@@ -145,7 +150,8 @@ record CaseDocumentStore(
                 owner.personId(),
                 owner.organisation(),
                 context.clock().instant(),
-                false);
+                false,
+                target.isChecklistItem() ? field : "");
         context.runAs(actor, commandId, connection -> {
             CaseViewer author =
                     requireCanAttach(connection, context.lockCase(connection, owner, number), content.length);
@@ -164,9 +170,11 @@ record CaseDocumentStore(
         return viewer;
     }
 
+    /** One file may serve several items of the checklist. */
     private static void rejectDuplicate(Connection connection, String number, DocumentRow row) {
         if (DocumentRow.findByCase(connection, number).stream()
                 .filter(other -> !other.withdrawn() && other.by().equals(row.by()))
+                .filter(other -> row.field().isEmpty() || other.field().equals(row.field()))
                 .anyMatch(other -> other.address().equals(row.address()))) {
             throw new AlreadyDone("document.attached-already", Map.of());
         }

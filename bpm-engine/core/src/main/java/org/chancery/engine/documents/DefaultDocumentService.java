@@ -14,6 +14,7 @@ import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.deployment.DefaultModelService;
 import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
 import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -43,6 +44,7 @@ public final class DefaultDocumentService implements DocumentService {
             DefaultModelService models,
             CaseAccessPolicy rights,
             DefaultUserTaskService tasks,
+            CaseHistoryService history,
             DisclosureGate disclosures) {
         this.disclosures = disclosures;
         this.transactions = transactions;
@@ -53,9 +55,11 @@ public final class DefaultDocumentService implements DocumentService {
         WriteRateLimiter commentLimiter =
                 new WriteRateLimiter(config.clock(), rules.quota().commentsPerHour(), "document.rate-limited");
         this.drafts = new TaskDraftStore(context, tasks, models.files(), draftLimiter);
+        DocumentAccessPolicy access = new DocumentAccessPolicy(tasks, models.files());
         this.documents = new CaseDocumentStore(
                 context,
-                new DocumentAccessPolicy(tasks, models.files()),
+                access,
+                new DocumentChecklistReader(context, access, history),
                 new DocumentContentStore(context, ledger, privatePartReader),
                 new UploadValidator(rules),
                 new UploadQuotaChecker(rules, config.clock()));
@@ -93,11 +97,13 @@ public final class DefaultDocumentService implements DocumentService {
                             new InternalNotes(statuses.get(connection, viewer), comments.list(connection, viewer)))
                     : Optional.empty();
             DataSubjectResolver parties = context.parties(connection, viewer);
+            List<Document> listed = documents.list(connection, viewer, parties, session);
             return new DocumentSet(
-                    documents.list(connection, viewer, parties, session),
+                    listed,
                     CaseDocumentStore.canAttach(viewer),
                     internal,
-                    parties.selectable());
+                    parties.selectable(),
+                    documents.checklist().read(connection, viewer, listed));
         }));
     }
 
@@ -107,8 +113,9 @@ public final class DefaultDocumentService implements DocumentService {
     }
 
     @Override
-    public String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about) {
-        return documents.attach(actor, caseNumber, name, content, about);
+    public String attachFor(
+            Actor actor, String caseNumber, String field, String name, byte[] content, Set<String> about) {
+        return documents.attach(actor, caseNumber, field, name, content, about);
     }
 
     @Override

@@ -22,8 +22,8 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
 
     /** Returns which documents the viewer may open. Any task may open those that answer one of its requests. */
     Predicate<DocumentRow> allowed(Connection connection, CaseViewer viewer) {
-        List<UserTaskService.Task> open = viewer.staff() ? tasks.inbox(viewer.actor(), viewer.caseNumber()) : List.of();
-        if (open.stream().anyMatch(task -> grantsAccess(task, viewer.file().definitionId()))) {
+        List<UserTaskService.Task> open = openTasks(viewer);
+        if (grantsAccess(open, viewer)) {
             return row -> true;
         }
         List<TaskRequest> requests = open.stream()
@@ -34,6 +34,19 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
                         && request.to().equals(row.by())
                         && !row.at().isBefore(request.at())
                         && !row.at().isAfter(request.closedAt().or(request::due).orElseThrow()));
+    }
+
+    /** Returns whether the viewer may open all of the applicant's documents. */
+    boolean allowsAll(CaseViewer viewer) {
+        return viewer.isApplicant() || grantsAccess(openTasks(viewer), viewer);
+    }
+
+    private List<UserTaskService.Task> openTasks(CaseViewer viewer) {
+        return viewer.staff() ? tasks.inbox(viewer.actor(), viewer.caseNumber()) : List.of();
+    }
+
+    private boolean grantsAccess(List<UserTaskService.Task> open, CaseViewer viewer) {
+        return open.stream().anyMatch(task -> grantsAccess(task, viewer.file().definitionId()));
     }
 
     private boolean grantsAccess(UserTaskService.Task task, String caseDefinitionId) {

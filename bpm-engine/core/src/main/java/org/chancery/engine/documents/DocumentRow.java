@@ -3,6 +3,7 @@ package org.chancery.engine.documents;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.document.DocumentService.Document;
 import org.chancery.engine.api.document.DocumentService.Party;
@@ -15,6 +16,7 @@ import org.chancery.engine.spi.sql.Jdbc;
  *
  * @param address the content address; see {@link JointSubjectKey#contentAddress}
  * @param encryptedLabel the commitment salt followed by the UTF-8 file name, encrypted
+ * @param field the checklist item that it is for, or empty
  */
 record DocumentRow(
         String id,
@@ -27,7 +29,8 @@ record DocumentRow(
         String by,
         String organisation,
         Instant at,
-        boolean withdrawn) {
+        boolean withdrawn,
+        String field) {
 
     /** Returns the documents of a case, oldest first. */
     static List<DocumentRow> findByCase(Connection connection, String number) {
@@ -45,7 +48,8 @@ record DocumentRow(
                         row.getString("BY_"),
                         row.getString("ORG_"),
                         Instant.ofEpochMilli(row.getLong("AT_")),
-                        Jdbc.instant(row, "WITHDRAWN_AT_").isPresent()),
+                        Jdbc.instant(row, "WITHDRAWN_AT_").isPresent(),
+                        Objects.requireNonNullElse(row.getString("FIELD_"), "")),
                 number);
     }
 
@@ -60,7 +64,7 @@ record DocumentRow(
         Jdbc.update(
                 connection,
                 "insert into CH_DOCUMENT (CASE_NUMBER_, ID_, ADDRESS_, TYPE_, SIZE_, CIPHERTEXT_, COMMITMENT_, SCANNED_,"
-                        + " BY_, ORG_, AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " BY_, ORG_, AT_, FIELD_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 number,
                 id,
                 address,
@@ -71,7 +75,8 @@ record DocumentRow(
                 scanned ? 1 : 0,
                 by,
                 organisation,
-                at);
+                at,
+                field.isEmpty() ? null : field);
     }
 
     void withdraw(Connection connection, String number, Instant now) {

@@ -90,6 +90,7 @@ public final class OpenCaseModule implements TemplateExtension, DeploymentExtens
                 .filter(field -> target.takes(field) && !mapped.containsKey(field.key()))
                 .filter(field -> target.process().exOfficio()
                         || field.limits().required()
+                                && !(field.takesFiles() && field.personal())
                                 && field.limits().hiddenIf().isEmpty())
                 .forEach(field -> report.accept("model.open-required", field.key()));
     }

@@ -68,7 +68,7 @@ record OpeningTarget(String service, ProcessMetadata process, FormSchema form) {
                     .filter(field -> takes(field) && (field.personal() || !personal.contains(key)))
                     .orElseThrow(() -> new InvalidInput(key, "field.unknown", Map.of()));
         }
-        return process.exOfficio() ? values : input.validate(form, toPlain(values));
+        return process.exOfficio() ? values : input.validateWithoutDocuments(form, toPlain(values));
     }
 
     @SuppressWarnings("unchecked")

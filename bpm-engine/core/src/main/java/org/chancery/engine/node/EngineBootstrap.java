@@ -91,6 +91,7 @@ import org.chancery.engine.module.ReleaseExtension;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.operaton.ExceptionTranslator;
 import org.chancery.engine.organisation.StaffPositionInterceptor;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.routing.CrossShardCaseCertificationService;
 import org.chancery.engine.routing.CrossShardCaseService;
 import org.chancery.engine.routing.CrossShardDocumentService;
@@ -465,6 +466,7 @@ public final class EngineBootstrap {
                 c.models(),
                 rights,
                 c.tasks(),
+                new CaseHistoryService(c.engine()),
                 shard.disclosures());
         var sla = new DefaultSlaService(
                 transactions, rights, files, config.businessCalendar(), inboxes::countAhead, c.clock());

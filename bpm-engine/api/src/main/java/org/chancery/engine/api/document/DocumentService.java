@@ -74,16 +74,24 @@ public interface DocumentService {
      * Adds a document to an open case. Restricted to the applicant and departments that have or had a task in it. For 15
      * minutes, the clerk who applied at the counter may add documents as the applicant's.
      *
+     * @param field the {@linkplain ChecklistItem#field checklist item} that the document is for. It is ignored if the
+     *     application form has no such file field, or if the document is not the applicant's.
      * @param name the file name; its extension is corrected to match the content
      * @param about {@linkplain Party#id ids} of the {@linkplain DocumentSet#parties parties} whose erasure also erases
      *     the document, besides the applicant and anyone named in the file name; empty for all parties
      * @return the document id
      * @throws EngineException.NotPermitted also if the document violates the {@link #policy} or could not be scanned
-     * @throws EngineException.AlreadyDone if the user has already attached an identical document
+     * @throws EngineException.AlreadyDone if the user has already attached an identical document for this item
      */
     @Permission(OBJECT)
     @Command("documents.attach")
-    String attachAbout(Actor actor, @RouteByCase String caseNumber, String name, byte[] content, Set<String> about);
+    String attachFor(
+            Actor actor, @RouteByCase String caseNumber, String field, String name, byte[] content, Set<String> about);
+
+    /** Attaches a document that is for no item of the checklist. */
+    default String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about) {
+        return attachFor(actor, caseNumber, "", name, content, about);
+    }
 
     /** Attaches a document that is about all parties of the case. */
     default String attach(Actor actor, String caseNumber, String name, byte[] content) {
@@ -156,9 +164,30 @@ public interface DocumentService {
      * @param canAttach whether the user may add a document now
      * @param internal empty for the applicant and for viewers who do not work on the case
      * @param parties the people whom the user can link to a document or comment, applicant first
+     * @param checklist in form order; empty unless the case is open and the user may open the applicant's documents
      */
     record DocumentSet(
-            List<Document> documents, boolean canAttach, Optional<InternalNotes> internal, List<Party> parties) {}
+            List<Document> documents,
+            boolean canAttach,
+            Optional<InternalNotes> internal,
+            List<Party> parties,
+            List<ChecklistItem> checklist) {}
+
+    /**
+     * A document that the application form asks for, given the case's current answers.
+     *
+     * @param field the key of its file field
+     * @param labels by language tag
+     * @param canSupply whether the user is the applicant, whose documents alone count
+     * @param documents those that the applicant has attached for it and not withdrawn
+     */
+    record ChecklistItem(
+            String field, Map<String, String> labels, boolean required, boolean canSupply, List<Document> documents) {
+
+        public boolean isMissing() {
+            return required && documents.isEmpty();
+        }
+    }
 
     /**
      * A person whom a document or comment can be about.

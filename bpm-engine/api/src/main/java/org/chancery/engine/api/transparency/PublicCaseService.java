@@ -54,13 +54,30 @@ public interface PublicCaseService {
     Map<String, PublishedTotals> publishedTotals(String eventType);
 
     /**
-     * @param fields the required fields of the application form
+     * @param fields the required fields of the application form, except file fields
+     * @param documents its file fields
      * @param departments the groups that have a task, in the model's order
      * @param limits those of the first step that starts a legal clock
      * @param legalBasis the provisions that the process names
      */
-    record Guide(List<Field> fields, List<String> departments, Optional<SlaPolicy> limits, List<String> legalBasis) {}
+    record Guide(
+            List<Field> fields,
+            List<DeclaredDocument> documents,
+            List<String> departments,
+            Optional<SlaPolicy> limits,
+            List<String> legalBasis) {}
 
     /** @param label the untranslated label */
     record Field(String key, String label) {}
+
+    /** A file field of the application form. */
+    record DeclaredDocument(Field field, Need need) {}
+
+    /** Says when an applicant must attach a document. */
+    enum Need {
+        ALWAYS,
+        /** It depends on other answers. */
+        SOMETIMES,
+        OPTIONAL
+    }
 }

@@ -4,6 +4,9 @@ alter table CH_CASE add column CLOCK_STOPPED_AT_ bigint;
 -- 1 if a comment is a message between the office and the applicant; null if it is internal.
 alter table CH_COMMENT add column SHARED_ integer;
 
+-- The file field of the application form for which the applicant attached a document; null for any other document.
+alter table CH_DOCUMENT add column FIELD_ varchar(64);
+
 -- What staff have asked for on a task. ID_ and ANSWER_ID_ are comments. NUMBER_ counts within the case.
 create table CH_TASK_REQUEST (
     CASE_NUMBER_ varchar(64) not null,

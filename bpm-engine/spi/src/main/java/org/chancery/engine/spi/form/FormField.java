@@ -70,6 +70,9 @@ public record FormField(
     /** The name of the validator for a person's identity number. */
     public static final String CITIZEN_ID = "citizen-id";
 
+    /** The format of a file field, whose value is the names of its files. */
+    public static final String FILE = "file";
+
     /** Names of the validators for numbers that uniquely identify a person or organisation. */
     private static final Set<String> IDENTIFIERS = Set.of(CITIZEN_ID, "credit-code");
 
@@ -120,7 +123,7 @@ public record FormField(
      * @param required whether a value is always required
      * @param requiredIf the choice that makes a value required
      * @param decimals the maximum number of decimal places
-     * @param format {@code email}, {@code phone}, or anything else for free text
+     * @param format {@code email}, {@code phone}, {@link #FILE}, or anything else for free text
      * @param hiddenIf the conditions of the field and its groups; a hidden field counts as empty and is not required
      */
     public record Constraints(
@@ -188,6 +191,11 @@ public record FormField(
     /** Returns whether the field takes the name or number of the person who fills in the form. */
     public boolean takesOwnIdentity() {
         return !readOnly && (fromAccount.equals(NAME) || fromAccount.equals(IDENTIFIER));
+    }
+
+    /** Returns whether the field accepts files. */
+    public boolean takesFiles() {
+        return !readOnly && limits.format().equals(FILE);
     }
 
     /** Returns whether the field accepts personal data as input. */

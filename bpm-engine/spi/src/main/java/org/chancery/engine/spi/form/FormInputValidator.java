@@ -97,9 +97,37 @@ public final class FormInputValidator {
 
     /** @param stored the values that the form showed; conditions read its read-only fields from here, not from the input */
     public Map<String, Object> validate(FormSchema form, Map<String, ?> entered, Map<String, ?> stored) {
+        return validate(form, entered, stored, List.of());
+    }
+
+    /**
+     * Validates an application that may lack its {@linkplain FormSchema#documents documents}, which are attached once the
+     * case exists. A public file field stays required, because it is a variable that the process may read.
+     */
+    public Map<String, Object> validateWithoutDocuments(FormSchema form, Map<String, ?> entered) {
+        List<Problem> excused = form.documents().stream()
+                .filter(FormField::personal)
+                .map(field -> problem(field.key(), "field.required"))
+                .toList();
+        return validate(form, entered, Map.of(), excused);
+    }
+
+    /** Returns the documents that a form shows with these answers, in form order, and whether each is required. */
+    public static Map<FormField, Boolean> findDocuments(FormSchema form, Map<String, ?> answers) {
+        ShownValues shown = new ShownValues(Map.of(), new AtomicLong()).with(form.fields(), answers);
+        Map<FormField, Boolean> documents = new LinkedHashMap<>();
+        form.documents().stream()
+                .filter(field -> !shown.hides(field))
+                .forEach(field -> documents.put(field, isRequired(field, answers)));
+        return documents;
+    }
+
+    private Map<String, Object> validate(
+            FormSchema form, Map<String, ?> entered, Map<String, ?> stored, List<Problem> excused) {
         List<Problem> problems = new ArrayList<>();
         Map<String, Object> values = validateFields(
                 form.fields(), entered, new ShownValues(new HashMap<>(stored), new AtomicLong()), "", problems);
+        problems.removeAll(excused);
         if (!problems.isEmpty()) {
             throw new InvalidInput(problems);
         }

@@ -85,6 +85,11 @@ public record FormSchema(String id, List<FormField> fields) {
         return fields.stream().filter(field -> field.key().equals(key)).findFirst();
     }
 
+    /** Returns the file fields outside lists. In an application form, each declares a document. */
+    public List<FormField> documents() {
+        return fields.stream().filter(FormField::takesFiles).toList();
+    }
+
     /** Returns the case title, if this form sets it. */
     public Optional<String> title(Map<String, Object> values) {
         return fields.stream()
@@ -356,7 +361,9 @@ public record FormSchema(String id, List<FormField> fields) {
                     parseNumber(validate.path("min")),
                     parseNumber(validate.path("max")),
                     parseLength(component.path("decimalDigits")),
-                    validate.path("validationType").asString(""),
+                    component.path("type").asString("").equals("filepicker")
+                            ? FormField.FILE
+                            : validate.path("validationType").asString(""),
                     hiddenIf);
         } catch (PatternSyntaxException e) {
             throw new MalformedException("form.pattern", key);
