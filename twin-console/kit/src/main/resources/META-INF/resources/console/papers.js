@@ -142,11 +142,13 @@
           'Content-Type': 'application/octet-stream',
           'X-Filename': encodeURIComponent(file.name),
           'X-About': encodeURIComponent(about.join('\n')),
+          'X-Field': this.querySelector('select')?.value ?? '',
         },
         body: file.slice(0, Number(this.dataset.largest) + 1), // enough for the server to reject it
       }).catch(() => undefined);
       if (answer?.status === 204) {
         input.value = '';
+        this.querySelectorAll('select').forEach((item) => (item.value = ''));
         say(this, 'sent', '');
       } else {
         say(this, 'failed', this.dataset.lost);

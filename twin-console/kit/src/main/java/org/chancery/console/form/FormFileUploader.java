@@ -27,7 +27,8 @@ final class FormFileUploader {
         Locale locale = UI.getCurrent().getLocale();
         FileUploadHandler handler = new FileUploadHandler(policy.maxBytes(), file -> {
             try {
-                documents.attach(CurrentUser.actor(), caseNumber, file.name(), file.content());
+                documents.attachFor(
+                        CurrentUser.actor(), caseNumber, file.field(), file.name(), file.content(), file.about());
             } catch (EngineException.AlreadyDone attachedByEarlierAttempt) {
                 // the case has the file
             } catch (EngineException error) {
@@ -45,10 +46,14 @@ final class FormFileUploader {
     void upload(String number, Consumer<List<String>> done) {
         caseNumber = number;
         failures.clear();
-        form.getElement().callJsFunction("upload").then(JsonNode.class, unanswered -> {
-            String lost = form.getTranslation("papers.attach.lost");
-            unanswered.forEach(name -> failures.add(form.getTranslation("form.problem", name.asString(), lost)));
-            done.accept(List.copyOf(failures));
-        });
+        form.getElement()
+                .executeJs("return import(new URL('console/form-files.js', document.baseURI))"
+                        + ".then((files) => files.upload(this), () => this.submittedFiles.map((file) => file.name))")
+                .then(JsonNode.class, unanswered -> {
+                    String lost = form.getTranslation("papers.attach.lost");
+                    unanswered.forEach(
+                            name -> failures.add(form.getTranslation("form.problem", name.asString(), lost)));
+                    done.accept(List.copyOf(failures));
+                });
     }
 }

@@ -28,8 +28,9 @@ public record FileUploadHandler(int maxBytes, Consumer<Upload> receiver) impleme
     /**
      * @param content at most one byte over the limit, which is enough for the engine to reject it
      * @param about the ids of the parties that the user selected
+     * @param field the key of the form field in which the file was chosen, or empty
      */
-    public record Upload(String name, byte[] content, Set<String> about) {}
+    public record Upload(String name, byte[] content, Set<String> about, String field) {}
 
     /** Returns the value of a file input's {@code accept} attribute. */
     public static String acceptedTypes(DocumentPolicy policy) {
@@ -57,7 +58,8 @@ public record FileUploadHandler(int maxBytes, Consumer<Upload> receiver) impleme
         receiver.accept(new Upload(
                 header(request, "X-Filename"),
                 request.getInputStream().readNBytes(maxBytes + 1),
-                header(request, "X-About").lines().collect(Collectors.toSet())));
+                header(request, "X-About").lines().collect(Collectors.toSet()),
+                header(request, "X-Field")));
         response.setStatus(HttpStatus.NO_CONTENT.value());
     }
 

@@ -137,10 +137,17 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
                     "ul",
                     needed.isEmpty()
                             ? guide.fields().stream()
-                                    .map(field ->
-                                            listing.text("field." + field.key()).orElse(field.label()))
+                                    .map(field -> label(listing, field))
                                     .toList()
                             : needed);
+            addList(
+                    page,
+                    page.t("guide.documents"),
+                    "ul",
+                    guide.documents().stream()
+                            .map(document ->
+                                    page.t("guide.documents." + document.need(), label(listing, document.field())))
+                            .toList());
             addList(page, page.t("guide.steps"), "ol", listing.numbered("next"));
             addList(
                     page,
@@ -155,6 +162,10 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
                             .map(law -> listing.text("law." + law).orElse(law))
                             .toList());
         });
+    }
+
+    private static String label(Listing listing, PublicCaseService.Field field) {
+        return listing.text("field." + field.key()).orElse(field.label());
     }
 
     private List<Map.Entry<String, String>> keyFacts(Listing listing, PublicCaseService.Guide guide, HtmlPage page) {

@@ -17,6 +17,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.cases.NextActionPanel;
+import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
@@ -39,19 +40,22 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
     private final transient ModelTextCache texts;
     private final transient DateTimeFormats time;
     private final transient DisplayNameResolver people;
+    private final transient DocumentPanelFactory documentPanels;
 
     public ApplicationConfirmationView(
             Engine engine,
             MessageBundles messages,
             ModelTextCache texts,
             DateTimeFormats time,
-            DisplayNameResolver people) {
+            DisplayNameResolver people,
+            DocumentPanelFactory documentPanels) {
         super("applied.title");
         this.engine = engine;
         this.messages = messages;
         this.texts = texts;
         this.time = time;
         this.people = people;
+        this.documentPanels = documentPanels;
     }
 
     /** Uses only what the tracking code discloses, because a counter clerk may not see the case. */
@@ -85,7 +89,7 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
             }
         } else {
             NextActionPanel actions = new NextActionPanel(messages, texts, time);
-            add(actions);
+            add(actions, documentPanels.missingDocumentsPanel(number));
             actions.show(engine.cases().nextActions(user, number));
         }
         add(new H2(t(atCounter ? "counter.tell" : "applied.next")));

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.documents.DocumentChecklistPanel;
 import org.chancery.console.form.CaseFieldsPanel;
 import org.chancery.console.form.FieldValueFormatter;
 import org.chancery.console.form.TaskForm;
@@ -39,7 +40,7 @@ import org.chancery.engine.api.task.UserTaskService;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Summarises a case for one of its tasks: problems and other findings, the application, then earlier steps. It has the
+ * Summarises a case for one of its tasks: its documents, problems and other findings, the application, then earlier steps. It has the
  * form's read-only fields and, for staff, whatever else the engine lets them see of the case.
  */
 public class TaskSummaryPanel extends Div {
@@ -54,7 +55,12 @@ public class TaskSummaryPanel extends Div {
     private final KeyValueList passed = new KeyValueList();
     private transient Map<String, List<Field>> changed = Map.of();
 
-    public TaskSummaryPanel(Engine engine, ModelTextCache texts, UserTaskService.Detail detail, TaskForm form) {
+    public TaskSummaryPanel(
+            Engine engine,
+            ModelTextCache texts,
+            UserTaskService.Detail detail,
+            TaskForm form,
+            DocumentChecklistPanel checklist) {
         this.form = form;
         this.outline = texts.outline(detail.task().definitionId());
         this.fieldsPanel = new CaseFieldsPanel(texts);
@@ -87,6 +93,8 @@ public class TaskSummaryPanel extends Div {
         this.values = new FieldValueFormatter(labels, this::getTranslation);
         form.readOnlyKeys().forEach(key -> putFormValue(key, detail.values().get(key)));
         fields.keySet().removeAll(form.inputKeys());
+        fields.keySet().removeAll(checklist.fields());
+        add(checklist);
         List<String> hidden = addFields(view);
         addDecisions(findings, steps);
         render(findings, hidden);

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.KeyValueList;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.api.document.DocumentService.ChecklistItem;
 import org.chancery.engine.api.document.DocumentService.Document;
 import org.chancery.engine.api.document.DocumentService.Party;
 import org.chancery.engine.api.document.DocumentService.State;
@@ -64,15 +65,15 @@ class CaseDocumentList extends Div {
         list.add(documents.isEmpty() ? new Paragraph(getTranslation("papers.documents.none")) : items);
     }
 
+    void offerItems(List<ChecklistItem> checklist) {
+        upload.offerItems(checklist);
+    }
+
     private ListItem item(Document document, boolean editable) {
         Span byline = context.byline(document.by(), document.organisation(), document.at(), getLocale());
         if (document.state() != State.SHOWN) {
             return new ListItem(Widgets.span("muted", getTranslation("papers.document." + document.state())), byline);
         }
-        Anchor link =
-                new Anchor(DocumentDownloadController.url(number, document.id()), document.name(), AnchorTarget.BLANK);
-        link.setRouterIgnore(true);
-        link.getElement().setAttribute("data-icon", "clip");
         Span about = Widgets.span(
                 "byline",
                 getTranslation(
@@ -84,7 +85,15 @@ class CaseDocumentList extends Div {
         if (editable && document.by().equals(CurrentUser.actor().personId())) {
             actions.add(new WithdrawalConfirmation(document.name(), () -> withdraw(document)));
         }
-        return new ListItem(link, about, byline, erasedWith, actions);
+        return new ListItem(link(number, document), about, byline, erasedWith, actions);
+    }
+
+    static Anchor link(String number, Document document) {
+        Anchor link =
+                new Anchor(DocumentDownloadController.url(number, document.id()), document.name(), AnchorTarget.BLANK);
+        link.setRouterIgnore(true);
+        link.getElement().setAttribute("data-icon", "clip");
+        return link;
     }
 
     private NativeDetails proof(Document document) {

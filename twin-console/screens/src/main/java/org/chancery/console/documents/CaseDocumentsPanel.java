@@ -54,6 +54,7 @@ class CaseDocumentsPanel extends Div {
 
     private void show(DocumentSet documentSet) {
         documents.show(documentSet.documents(), documentSet.canAttach(), documentSet.parties());
+        documents.offerItems(documentSet.checklist());
         tabs.setCount("documents", documentSet.documents().size());
         tabs.setAvailable("comments", documentSet.internal().isPresent());
         documentSet.internal().ifPresent(internalPart -> {

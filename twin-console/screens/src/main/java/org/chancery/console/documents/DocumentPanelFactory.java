@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
@@ -19,6 +20,7 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.task.StandardActionService;
@@ -63,13 +65,36 @@ public final class DocumentPanelFactory {
      * @param onTaskEnded shows the confirmation after the case is sent back
      */
     public Component standardActionPanel(
-            String taskId, UnaryOperator<String> stepNames, Consumer<MessageBanner> onTaskEnded) {
-        return new StandardActionPanel(this, taskId, stepNames, onTaskEnded);
+            String taskId, String caseNumber, UnaryOperator<String> stepNames, Consumer<MessageBanner> onTaskEnded) {
+        return new StandardActionPanel(this, taskId, caseNumber, stepNames, onTaskEnded);
     }
 
     /** Creates the panel in which the user answers the requests that a case has for them. */
     public ConsoleModule.CasePanel requestAnswerPanel() {
         return new RequestAnswerPanel(this);
+    }
+
+    /** Creates a self-refreshing checklist of a case's documents, for the summary of a task. */
+    public DocumentChecklistPanel checklistPanel(String caseNumber) {
+        return new DocumentChecklistPanel(this, caseNumber);
+    }
+
+    /** Creates the panel in which the applicant attaches the documents that their case lacks. */
+    public Component missingDocumentsPanel(String caseNumber) {
+        MissingDocumentsPanel panel = new MissingDocumentsPanel(this);
+        panel.show(caseNumber);
+        return panel;
+    }
+
+    /** Returns no items if the user may not see the case, as is possible for the assignee of one of its tasks. */
+    List<DocumentService.ChecklistItem> checklist(String caseNumber) {
+        try {
+            return documentService()
+                    .documentSet(CurrentUser.actor(), caseNumber)
+                    .checklist();
+        } catch (EngineException unavailable) { // the tab with the documents reports it
+            return List.of();
+        }
     }
 
     StandardActionService standardActions() {

@@ -18,15 +18,18 @@ import org.chancery.engine.api.task.StandardActionService.Kind;
 import org.chancery.engine.api.task.StandardActionService.Request;
 import org.chancery.engine.api.task.StandardActionService.State;
 
-/** Shows on the case page what the applicant or a colleague is asked for, and takes their answer. */
+/** Shows on the case page what the applicant or a colleague is asked for and which documents are missing, and takes their answer. */
 class RequestAnswerPanel extends Div implements ConsoleModule.CasePanel {
     private final transient DocumentPanelFactory context;
     private final FeedbackArea feedback = new FeedbackArea();
     private final Div content = new Div();
+    private final MissingDocumentsPanel missing;
     private transient List<String> shown = List.of();
 
     RequestAnswerPanel(DocumentPanelFactory context) {
         this.context = context;
+        missing = new MissingDocumentsPanel(context);
+        content.add(missing);
         add(feedback, content);
     }
 
@@ -46,7 +49,12 @@ class RequestAnswerPanel extends Div implements ConsoleModule.CasePanel {
         if (!ids.equals(shown)) {
             shown = ids;
             content.removeAll();
+            content.add(missing); // moves into the answer to a request, if there is one
             requests.forEach(request -> content.add(toSection(summary, request)));
+        }
+        missing.setVisible(current && summary.ended().isEmpty());
+        if (missing.isVisible()) {
+            missing.show(summary.number());
         }
     }
 
@@ -57,7 +65,7 @@ class RequestAnswerPanel extends Div implements ConsoleModule.CasePanel {
                         context.commentList(List.of(request.question()))),
                 "request-answer");
         if (request.kind() == Kind.APPLICANT) {
-            section.add(upload(summary.number(), request.id()));
+            section.add(missing, upload(summary.number(), request.id()));
         }
         SimpleForm form = new SimpleForm(context.errors);
         LabelledField verdict = LabelledField.select(
@@ -101,8 +109,7 @@ class RequestAnswerPanel extends Div implements ConsoleModule.CasePanel {
                 context.documentService(),
                 number,
                 error -> result.showResult(error, getTranslation("answer.attached")));
-        // A file that is chosen but not attached would be lost when the answer is sent.
-        field.getElement().executeJs("this.addEventListener('change', () => this.querySelector('button').click())");
-        return new Div(new Paragraph(getTranslation("answer.documents")), field, result);
+        field.offerItems(context.checklist(number));
+        return new Div(new Paragraph(getTranslation("answer.documents")), field.attachWhenChosen(), result);
     }
 }

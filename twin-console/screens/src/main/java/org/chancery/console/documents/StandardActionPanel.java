@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor;
@@ -32,21 +34,26 @@ class StandardActionPanel extends Div {
     private final transient DocumentPanelFactory context;
     private final transient StandardActionService service;
     private final String taskId;
+    private final String caseNumber;
     private final transient UnaryOperator<String> stepNames;
     private final transient Consumer<MessageBanner> onTaskEnded;
     private final FeedbackArea feedback = new FeedbackArea();
     private final Div requests = new Div();
     private final Div forms = new Div();
     private transient Options shown;
+    private LabelledField requestText;
+    private String proposedText = "";
 
     StandardActionPanel(
             DocumentPanelFactory context,
             String taskId,
+            String caseNumber,
             UnaryOperator<String> stepNames,
             Consumer<MessageBanner> onTaskEnded) {
         this.context = context;
         this.service = context.standardActions();
         this.taskId = taskId;
+        this.caseNumber = caseNumber;
         this.stepNames = stepNames;
         this.onTaskEnded = onTaskEnded;
         addClassName("standard-actions");
@@ -73,6 +80,22 @@ class StandardActionPanel extends Div {
                             requests.add(describe(request, !now.actions().isEmpty())));
         }
         shown = now;
+        if (now.actions().contains(StandardAction.REQUEST)) {
+            proposeRequestText();
+        }
+    }
+
+    /** Names the missing documents in the request, unless the user has written their own text. */
+    private void proposeRequestText() {
+        String missing = context.checklist(caseNumber).stream()
+                .filter(DocumentService.ChecklistItem::isMissing)
+                .map(item -> ModelTextCache.localize(item.labels(), getLocale()))
+                .collect(Collectors.joining("\n"));
+        String text = missing.isEmpty() ? "" : getTranslation("action.request.missing") + "\n" + missing;
+        if (!text.equals(proposedText) && requestText.value().equals(proposedText)) {
+            requestText.setValue(text);
+            proposedText = text;
+        }
     }
 
     private Component describe(Request request, boolean isAssignee) {
@@ -119,6 +142,8 @@ class StandardActionPanel extends Div {
     private Component requestForm() {
         SimpleForm form = new SimpleForm(context.errors);
         LabelledField text = addText(form, "request");
+        requestText = text;
+        proposedText = "";
         return disclosure("request", form, () -> {
             service.askApplicant(CurrentUser.actor(), taskId, required("text", text));
             confirm("action.request.done");

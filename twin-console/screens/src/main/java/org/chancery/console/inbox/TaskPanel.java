@@ -64,7 +64,7 @@ class TaskPanel extends Div {
                 TaskForm.of(detail.form(), detail.values(), context.texts.get(task.definitionId(), getLocale()));
         Component inputs = form(new UserTaskService.Detail(task, form.inputSchema(), form.values()));
         Div work = Widgets.box("task-work", feedback, assigneeBar(task), handover, inputs);
-        Div summary = new TaskSummaryPanel(context.engine, context.texts, detail, form);
+        Div summary = new TaskSummaryPanel(context.engine, context.texts, detail, form, context.checklist(task));
         Div about = Widgets.box("task-beside", header(task), context.slaPanels.create(task));
         TabPanel tabs = new TabPanel(listener::onTabSelected);
         if (staff) {

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseProgressPanel;
+import org.chancery.console.documents.DocumentChecklistPanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.shell.ConsoleModule;
@@ -73,9 +74,14 @@ public final class TaskPanelFactory {
         new CaseProgressPanel(engine, texts, time, people, live, caseNumber).addTo(tabs);
     }
 
+    DocumentChecklistPanel checklist(UserTaskService.Task task) {
+        return documentPanels.checklistPanel(task.caseNumber());
+    }
+
     Component standardActions(UserTaskService.Task task, Locale locale, Consumer<MessageBanner> onTaskEnded) {
         return documentPanels.standardActionPanel(
                 task.id(),
+                task.caseNumber(),
                 step -> texts.findElementName(task.definitionId(), step, locale).orElse(step),
                 onTaskEnded);
     }
