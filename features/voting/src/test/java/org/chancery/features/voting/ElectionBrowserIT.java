@@ -12,8 +12,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.FilePayload;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -122,6 +124,9 @@ class ElectionBrowserIT {
         type(page, "input[id*=c-voteName]", CommunityVote.NAME);
         chooseFirst(page, "votingPeriod");
         page.keyboard().press("ArrowUp"); // the last choice is ten minutes
+        byte[] decision = "%PDF-1.7 decision".getBytes(StandardCharsets.UTF_8);
+        page.locator("input[id*=c-committeeDecision]")
+                .setInputFiles(new FilePayload("decision.pdf", "application/pdf", decision));
         Locator next = page.locator(".wizard > .primary");
         activate(page, next);
         assertThat(page.locator(".answers")).containsText("10 分钟");
