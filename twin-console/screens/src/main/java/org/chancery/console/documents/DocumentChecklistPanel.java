@@ -40,7 +40,7 @@ public final class DocumentChecklistPanel extends Div {
         }
         shown = items;
         removeAll();
-        if (!items.isEmpty()) {
+        if (items.stream().anyMatch(item -> item.required() || !item.documents().isEmpty())) {
             long missing = items.stream().filter(ChecklistItem::isMissing).count();
             KeyValueList list = new KeyValueList();
             items.forEach(item -> list.addItem(ModelTextCache.localize(item.labels(), getLocale()), files(item)));
