@@ -112,7 +112,7 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
         if (!answers.complete()) {
             throw new EngineException.NotPermitted("appeal.needs-applicant", Map.of());
         }
-        Map<String, Object> values = input.validate(form, answers.values());
+        Map<String, Object> values = input.validateWithoutDocuments(form, answers.values());
         Function<Connection, String> start = engine.cases()
                 .starter()
                 .prepareOpening(

@@ -8,6 +8,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.AppealPanel;
 import org.chancery.console.cases.CaseProgressPanel;
+import org.chancery.console.documents.DocumentChecklistPanel;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.shell.ConsoleModule;
@@ -74,9 +75,14 @@ public final class TaskPanelFactory {
         new CaseProgressPanel(engine, texts, time, people, live, caseNumber).addTo(tabs);
     }
 
+    DocumentChecklistPanel checklist(UserTaskService.Task task) {
+        return documentPanels.checklistPanel(task.caseNumber());
+    }
+
     Component standardActions(UserTaskService.Task task, Locale locale, Consumer<MessageBanner> onTaskEnded) {
         return documentPanels.standardActionPanel(
                 task.id(),
+                task.caseNumber(),
                 step -> texts.findElementName(task.definitionId(), step, locale).orElse(step),
                 onTaskEnded);
     }
