@@ -85,7 +85,8 @@ class ShardedAppealIT {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySideLedgers());
         List<ServiceBundle> services = List.of(new ServiceBundle("permit", FILES, Map.of()));
-        EngineConfig config = new EngineConfig("engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), services, Map.of(), false)
+        EngineConfig config = new EngineConfig(
+                        "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), services, Map.of(), false)
                 .withTimers(TestTimers.FAST)
                 .withArchiveDelay(Duration.ZERO);
         engine = ShardedEngine.start(config, main, keys);
@@ -94,7 +95,11 @@ class ShardedAppealIT {
     }
 
     private void complete(Actor clerk, String number) {
-        RETRY.complete(engine.tasks(), clerk, engine.tasks().inbox(clerk, number).getFirst().id(), Map.of());
+        RETRY.complete(
+                engine.tasks(),
+                clerk,
+                engine.tasks().inbox(clerk, number).getFirst().id(),
+                Map.of());
         nodeOf(number).runBackgroundTasks();
     }
 
@@ -107,8 +112,10 @@ class ShardedAppealIT {
     }
 
     private String refuseAndAppeal(String district) {
-        String original = RelocationServiceFixture.submit(engine, FOUNDER, "permit", Map.of("district", district, "home", "1 Poplar Road"));
-        RETRY.attach(engine.documents(), FOUNDER, original, "%PDF-1.4\n%%EOF".getBytes(StandardCharsets.UTF_8), Set.of());
+        String original = RelocationServiceFixture.submit(
+                engine, FOUNDER, "permit", Map.of("district", district, "home", "1 Poplar Road"));
+        RETRY.attach(
+                engine.documents(), FOUNDER, original, "%PDF-1.4\n%%EOF".getBytes(StandardCharsets.UTF_8), Set.of());
         complete(AMR_LI, original);
         assertThat(engine.cases().summary(FOUNDER, original).ended()).isPresent();
         RETRY.run(() -> appeals.lodge(FOUNDER, original, "It is wrong."));
@@ -122,14 +129,18 @@ class ShardedAppealIT {
         String appeal = appealAgainst(original).number();
         String task = engine.tasks().inbox(AMR_WANG, appeal).getFirst().id();
         assertThatThrownBy(() -> engine.tasks().claim(AMR_LI, task))
-                .isInstanceOfSatisfying(EngineException.class, error -> assertThat(error.code()).isEqualTo("appeal.recused"));
-        assertThat(engine.cases().view(AMR_WANG, original).fields()).anyMatch(field -> field.value().equals(Optional.of("1 Poplar Road")));
+                .isInstanceOfSatisfying(
+                        EngineException.class, error -> assertThat(error.code()).isEqualTo("appeal.recused"));
+        assertThat(engine.cases().view(AMR_WANG, original).fields())
+                .anyMatch(field -> field.value().equals(Optional.of("1 Poplar Road")));
 
         complete(AMR_WANG, appeal);
 
         String newCase = appealAgainst(original).newCase().orElseThrow();
         assertThat(List.of(appeal, newCase)).map(engine.shards()::shardOf).containsOnly("east");
-        assertThat(engine.documents().documentSet(FOUNDER, newCase).documents()).map(Document::state).containsExactly(DocumentService.State.SHOWN);
+        assertThat(engine.documents().documentSet(FOUNDER, newCase).documents())
+                .map(Document::state)
+                .containsExactly(DocumentService.State.SHOWN);
     }
 
     @Test
@@ -137,8 +148,10 @@ class ShardedAppealIT {
         String appeal = appealAgainst(refuseAndAppeal("6501")).number();
         Actor operator = new Actor(AMR_LI.personId(), "it", Set.of(Actor.Role.PROCESS_OPERATOR), Set.of());
 
-        assertThatThrownBy(() -> engine.service(ProcessAdminService.class).setCaseSuspended(operator, appeal, true, ProcessAdminService.Reason.DEPARTMENT_ASKED))
-                .isInstanceOfSatisfying(EngineException.class, error -> assertThat(error.code()).isEqualTo("appeal.recused"));
+        assertThatThrownBy(() -> engine.service(ProcessAdminService.class)
+                        .setCaseSuspended(operator, appeal, true, ProcessAdminService.Reason.DEPARTMENT_ASKED))
+                .isInstanceOfSatisfying(
+                        EngineException.class, error -> assertThat(error.code()).isEqualTo("appeal.recused"));
     }
 
     @Test

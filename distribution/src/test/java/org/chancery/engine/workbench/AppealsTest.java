@@ -59,12 +59,18 @@ class AppealsTest {
              {"type":"checkbox","key":"agreed","properties":{"consent":"true"}}]}""";
 
     private static final ModelFiles PERMIT = ModelFiles.of(Map.of(
-            "pack.json", "{\"format\": 2, \"process\": \"permit\"}",
-            "permit.bpmn", BPMN,
-            "permit_en.properties", "title=Permit",
-            "permit_zh_CN.properties", "title=许可",
-            "apply.form", FORM,
-            "check.form", PackSandbox.form("check", "note")));
+            "pack.json",
+            "{\"format\": 2, \"process\": \"permit\"}",
+            "permit.bpmn",
+            BPMN,
+            "permit_en.properties",
+            "title=Permit",
+            "permit_zh_CN.properties",
+            "title=许可",
+            "apply.form",
+            FORM,
+            "check.form",
+            PackSandbox.form("check", "note")));
 
     private static final ModelFiles APPEAL = ShippedPacks.files("appeal");
     private static final Actor APPLICANT = ScenarioActors.APPLICANT;
@@ -111,7 +117,8 @@ class AppealsTest {
 
     private String apply(Map<String, Object> answers) {
         Actor present = APPLICANT.withSecondFactorAt(engine.clock().instant());
-        return engine.cases().start(present, "permit", answers, UUID.randomUUID().toString());
+        return engine.cases()
+                .start(present, "permit", answers, UUID.randomUUID().toString());
     }
 
     private void refuse(Map<String, Object> answers) {
@@ -152,7 +159,8 @@ class AppealsTest {
 
     private static void assertRefused(String code, ThrowingCallable call) {
         assertThatThrownBy(call)
-                .isInstanceOfSatisfying(EngineException.class, error -> assertThat(error.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        EngineException.class, error -> assertThat(error.code()).isEqualTo(code));
     }
 
     private void assertHidden(Actor reader, String number) {
@@ -178,10 +186,15 @@ class AppealsTest {
                 .containsExactlyInAnyOrder(
                         tuple(original, Status.REFUSED), tuple(appeal, Status.GRANTED), tuple(newCase, Status.OPEN));
         assertThat(values(APPLICANT, newCase)).contains("12", "1 Poplar Road");
-        assertThat(documents(APPLICANT, newCase)).singleElement().satisfies(copy -> assertThat(
-                        engine.documents().content(APPLICANT, newCase, copy.id()).bytes())
-                .isEqualTo(PDF));
-        assertThat(appeals.overview(COLLEAGUE, newCase).origin()).map(Appeal::number).contains(appeal);
+        assertThat(documents(APPLICANT, newCase))
+                .singleElement()
+                .satisfies(copy -> assertThat(engine.documents()
+                                .content(APPLICANT, newCase, copy.id())
+                                .bytes())
+                        .isEqualTo(PDF));
+        assertThat(appeals.overview(COLLEAGUE, newCase).origin())
+                .map(Appeal::number)
+                .contains(appeal);
         assertThat(values(COLLEAGUE, appeal)).contains("As reviewed.").doesNotContain("The lease is valid.");
         engine.cases().withdraw(APPLICANT, newCase); // the witness must know whose case it is
         assertHidden(COLLEAGUE, appeal);
@@ -203,13 +216,16 @@ class AppealsTest {
     void onlyTheApplicantAppealsAndOnlyAgainstAnAdverseDecision() {
         original = apply(ANSWERS);
         assertRefused("appeal.no-decision", this::lodge);
-        assertRefused("appeal.no-decision", () -> engine.cases().start(APPLICANT, "appeal", Map.of("grounds", "x"), "k"));
-        assertThat(engine.models().services()).noneMatch(service -> service.key().equals("appeal"));
+        assertRefused(
+                "appeal.no-decision", () -> engine.cases().start(APPLICANT, "appeal", Map.of("grounds", "x"), "k"));
+        assertThat(engine.models().services())
+                .noneMatch(service -> service.key().equals("appeal"));
 
         complete(DECIDER, original, Map.of());
         assertThatThrownBy(() -> appeals.lodge(DECIDER, original, "x")).isInstanceOf(EngineException.NotFound.class);
         assertThatThrownBy(() -> appeals.answers(DECIDER, original)).isInstanceOf(EngineException.NotFound.class);
-        assertThatThrownBy(() -> appeals.lodge(APPLICANT, original, " ")).isInstanceOf(EngineException.InvalidInput.class);
+        assertThatThrownBy(() -> appeals.lodge(APPLICANT, original, " "))
+                .isInstanceOf(EngineException.InvalidInput.class);
     }
 
     @Test
@@ -254,9 +270,11 @@ class AppealsTest {
         Matcher reviewer = Pattern.compile("\"key\":(\"[^\"]*\")").matcher(last);
         assertThat(reviewer.find()).isTrue();
 
-        assertThat(PackSandbox.findDeviations(engine, record -> record.contains("\"recused\"")
-                        ? record.replaceAll("\"person\":\"[^\"]*\"", "\"person\":" + reviewer.group(1))
-                        : record))
+        assertThat(PackSandbox.findDeviations(
+                        engine,
+                        record -> record.contains("\"recused\"")
+                                ? record.replaceAll("\"person\":\"[^\"]*\"", "\"person\":" + reviewer.group(1))
+                                : record))
                 .containsExactly("recused");
     }
 
@@ -277,7 +295,8 @@ class AppealsTest {
 
         assertThat(values(REVIEWER, original)).contains("1 Poplar Road");
         String document = documents(REVIEWER, original).getFirst().id();
-        assertThat(engine.documents().content(REVIEWER, original, document).bytes()).isEqualTo(PDF);
+        assertThat(engine.documents().content(REVIEWER, original, document).bytes())
+                .isEqualTo(PDF);
         assertRefused("document.staff-only", () -> engine.documents().attach(REVIEWER, original, "x.pdf", PDF));
 
         rule("dismiss");
@@ -291,10 +310,12 @@ class AppealsTest {
         rule("uphold");
 
         assertThat(appeal().newCase()).isEmpty();
-        assertThat(engine.cases().nextActions(APPLICANT, appeal)).singleElement().satisfies(action -> {
-            assertThat(action.element()).isEqualTo("applyAgain");
-            assertThat(action.due()).isPresent();
-        });
+        assertThat(engine.cases().nextActions(APPLICANT, appeal))
+                .singleElement()
+                .satisfies(action -> {
+                    assertThat(action.element()).isEqualTo("applyAgain");
+                    assertThat(action.due()).isPresent();
+                });
         assertThat(appeals.answers(APPLICANT, original)).containsOnlyKeys("area");
         assertThatThrownBy(() -> appeals.continueWith(APPLICANT, original, original))
                 .isInstanceOf(EngineException.NotFound.class);

@@ -38,7 +38,8 @@ class ServiceTutorialTest {
         edit("dog.bpmn", "<bpmn:incoming>f-grant</bpmn:incoming>", "");
         edit("dog.bpmn", "(?<=sourceRef=\"decided\" targetRef=\")issuePermit", "readDate");
         edit("dog.bpmn", "(?=</bpmn:process>)", blocks.next());
-        assertThat(run("check")).contains("warning: readDate: This is not in the diagram");
+        assertThat(CommandRun.of("service", "check", pack.toString()).text())
+                .contains("lacks texts", "Errors: 2.", "warning: readDate: This is not in the diagram");
 
         edit("dog.bpmn", "(?s)<bpmndi:BPMNShape.*</bpmndi:BPMNEdge>", blocks.next());
         edit("dog_en.properties", END, blocks.next());

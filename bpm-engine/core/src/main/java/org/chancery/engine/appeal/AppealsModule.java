@@ -102,8 +102,7 @@ public final class AppealsModule implements TemplateExtension, CaseExtension, De
     @Override
     public List<Sentence> sentences() {
         return List.of(
-                new Sentence(
-                        new SentenceWording("the applicant appeals", "申请人申请行政复议"), true, AppealsModule::lodge),
+                new Sentence(new SentenceWording("the applicant appeals", "申请人申请行政复议"), true, AppealsModule::lodge),
                 new Sentence(
                         new SentenceWording("continue with the case that follows the appeal", "转到复议后重新办理的办件"),
                         true,

@@ -86,10 +86,11 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
     }
 
     private Optional<AppealRepository.Link> findUpheld(String appeal) {
-        return engine.transactions().run(connection -> new CaseRepository(connection)
-                .findSummary(appeal)
-                .filter(found -> found.status() == CaseService.Status.GRANTED)
-                .flatMap(found -> new AppealRepository(connection).find(appeal)));
+        return engine.transactions()
+                .run(connection -> new CaseRepository(connection)
+                        .findSummary(appeal)
+                        .filter(found -> found.status() == CaseService.Status.GRANTED)
+                        .flatMap(found -> new AppealRepository(connection).find(appeal)));
     }
 
     private void withStep(OpenStep step, String template, Consumer<WaitingStep> action) {
@@ -108,7 +109,8 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
         ProcessDefinition version = engine.models().requireLatestActive(original.service());
         engine.runtime().requireNotSuspended(original.service());
         FormSchema form = OriginalAnswers.startForm(engine, version.getId());
-        OriginalAnswers answers = transactions.run(connection -> OriginalAnswers.read(connection, engine, original, form));
+        OriginalAnswers answers =
+                transactions.run(connection -> OriginalAnswers.read(connection, engine, original, form));
         if (!answers.complete()) {
             throw new EngineException.NotPermitted("appeal.needs-applicant", Map.of());
         }

@@ -57,9 +57,11 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                 return new Overview(false, Optional.empty(), false, Optional.empty(), Optional.empty());
             }
             AppealRepository appeals = new AppealRepository(connection);
-            Optional<Appeal> against = appeals.findAgainst(caseNumber).stream().findFirst().map(link -> toAppeal(connection, link));
-            Optional<Appeal> origin =
-                    appeals.find(caseNumber).or(() -> appeals.findByNewCase(caseNumber)).map(link -> toAppeal(connection, link));
+            Optional<Appeal> against =
+                    appeals.findAgainst(caseNumber).stream().findFirst().map(link -> toAppeal(connection, link));
+            Optional<Appeal> origin = appeals.find(caseNumber)
+                    .or(() -> appeals.findByNewCase(caseNumber))
+                    .map(link -> toAppeal(connection, link));
             boolean own = isAdverse(file) && file.applicant().equals(actor.personId());
             Optional<Instant> appealBy = own
                             && !isAppealed(connection, caseNumber)
@@ -67,7 +69,9 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                     ? Optional.of(endOfPeriod(file, engine.cases().auditTrail(actor, caseNumber)))
                             .filter(engine.clock().instant()::isBefore)
                     : Optional.empty();
-            boolean reopened = against.filter(appeal -> appeal.status() == Status.GRANTED).flatMap(Appeal::newCase).isPresent();
+            boolean reopened = against.filter(appeal -> appeal.status() == Status.GRANTED)
+                    .flatMap(Appeal::newCase)
+                    .isPresent();
             return new Overview(file.applicant().equals(actor.personId()), appealBy, own && !reopened, against, origin);
         });
     }
@@ -91,7 +95,14 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                 && WaitingStep.findAll(connection, AppealsModule.AWAIT_APPLICATION).stream()
                         .anyMatch(step -> step.caseNumber().equals(link.appeal()));
         String service = requireCase(connection, link.original()).service();
-        return new Appeal(link.appeal(), appeal.definitionId(), appeal.status(), link.original(), service, link.newCase(), awaits);
+        return new Appeal(
+                link.appeal(),
+                appeal.definitionId(),
+                appeal.status(),
+                link.original(),
+                service,
+                link.newCase(),
+                awaits);
     }
 
     /** The decision on an appeal can only be taken to court. */
@@ -103,7 +114,9 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
     private static boolean isAppealed(Connection connection, String number) {
         List<Link> earlier = new AppealRepository(connection).findAgainst(number);
         return earlier.size() >= MAX_ATTEMPTS
-                || earlier.stream().anyMatch(link -> !ABANDONED.contains(requireCase(connection, link.appeal()).status()));
+                || earlier.stream()
+                        .anyMatch(link -> !ABANDONED.contains(
+                                requireCase(connection, link.appeal()).status()));
     }
 
     /** Returns the last second of the period. A last day that is a day off moves to the next working day. */
@@ -118,12 +131,16 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
         try {
             lastDay = engine.config()
                     .businessCalendar()
-                    .map(calendar -> calendar.deadline(decided, TemplateProperties.parsePeriod(PERIOD_DAYS + " rolled"), List.of()))
+                    .map(calendar -> calendar.deadline(
+                            decided, TemplateProperties.parsePeriod(PERIOD_DAYS + " rolled"), List.of()))
                     .orElse(lastDay);
         } catch (NotPermitted noCalendar) {
             // The days off in that year are not known yet.
         }
-        ZoneId zone = engine.config().businessCalendar().map(BusinessCalendar::zone).orElse(engine.config().zone());
+        ZoneId zone = engine.config()
+                .businessCalendar()
+                .map(BusinessCalendar::zone)
+                .orElse(engine.config().zone());
         return lastDay.atZone(zone).with(LocalTime.of(23, 59, 59)).toInstant();
     }
 
@@ -171,7 +188,8 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
     /** Returns everyone but the applicant who has acted in the case, was given a task, or had a substitute in it. */
     private static Set<String> findRecused(CaseEntity original, List<Step> trail) {
         return trail.stream()
-                .flatMap(step -> Stream.of(step.actor(), Objects.toString(step.details().get("personId"), "")))
+                .flatMap(step ->
+                        Stream.of(step.actor(), Objects.toString(step.details().get("personId"), "")))
                 .filter(person -> !person.isEmpty() && !person.equals(original.applicant()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -180,7 +198,8 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
     public Map<String, Object> answers(Actor actor, String caseNumber) {
         return engine.transactions().run(connection -> {
             CaseEntity file = requireOwnCase(connection, actor, caseNumber);
-            FormSchema form = OriginalAnswers.startForm(engine, engine.models().requireActiveDefinition(file.service()));
+            FormSchema form =
+                    OriginalAnswers.startForm(engine, engine.models().requireActiveDefinition(file.service()));
             return OriginalAnswers.read(connection, engine, file, form).values();
         });
     }
@@ -210,8 +229,10 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
     }
 
     private Optional<CaseEntity> findInAnyShard(Connection connection, String number) {
-        return new CaseRepository(connection).findSummary(number).or(() -> engine.shard().replicas().all().stream()
-                .flatMap(replica -> replica.read(rows -> new CaseRepository(rows).findSummary(number)).stream())
-                .findFirst());
+        return new CaseRepository(connection)
+                .findSummary(number)
+                .or(() -> engine.shard().replicas().all().stream()
+                        .flatMap(replica -> replica.read(rows -> new CaseRepository(rows).findSummary(number)).stream())
+                        .findFirst());
     }
 }

@@ -35,11 +35,13 @@ record OriginalAnswers(Map<String, Object> values, boolean complete) {
                 continue;
             }
             PersonalFieldRepository.Decrypted secret = personal.get(field.key());
-            Object stored = old.personal() ? secret == null ? null : secret.value().orElse(null) : variables.get(field.key());
+            Object stored =
+                    old.personal() ? secret == null ? null : secret.value().orElse(null) : variables.get(field.key());
             boolean erased = secret != null
                     && (secret.erased()
                             || secret.entries().values().stream().anyMatch(PersonalFieldRepository.Decrypted::erased));
-            boolean exposed = old.personal() && !(field.personal() && field.subject().equals(old.subject()));
+            boolean exposed =
+                    old.personal() && !(field.personal() && field.subject().equals(old.subject()));
             if (erased || stored instanceof PersonalValue.Encrypted) {
                 complete = false;
             } else if (stored != null) {

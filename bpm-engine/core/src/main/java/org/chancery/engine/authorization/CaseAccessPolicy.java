@@ -96,12 +96,13 @@ public final class CaseAccessPolicy {
 
     /** @return empty if the actor may not see the case */
     public Optional<Visibility> visibility(Actor actor, CaseEntity file, CaseRepository cases) {
-        return findThroughAppeal(actor, file, cases).or(() -> directVisibility(actor, file, cases)
-                .map(visibility -> visibility.allPersonal()
-                                || visibility.knownFields().isEmpty() && !isInvolved(actor, file, cases)
-                                || partyOf(actor, file, cases).isPresent()
-                        ? visibility
-                        : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields())));
+        return findThroughAppeal(actor, file, cases)
+                .or(() -> directVisibility(actor, file, cases)
+                        .map(visibility -> visibility.allPersonal()
+                                        || visibility.knownFields().isEmpty() && !isInvolved(actor, file, cases)
+                                        || partyOf(actor, file, cases).isPresent()
+                                ? visibility
+                                : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields())));
     }
 
     private Optional<Visibility> findThroughAppeal(Actor actor, CaseEntity file, CaseRepository cases) {

@@ -76,7 +76,12 @@ public final class DefaultModelService implements DeployedModels {
 
     /** Returns the current version of the process that reviews appeals; of several, the first by key. */
     public Optional<ProcessDefinition> findAppealProcess() {
-        return list(repository.createProcessDefinitionQuery().withoutTenantId().latestVersion().active()).stream()
+        return list(repository
+                        .createProcessDefinitionQuery()
+                        .withoutTenantId()
+                        .latestVersion()
+                        .active())
+                .stream()
                 .filter(definition -> files.process(definition.getId()).reviewsAppeals())
                 .min(Comparator.comparing(ProcessDefinition::getKey));
     }

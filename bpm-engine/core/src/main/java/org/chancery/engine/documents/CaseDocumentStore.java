@@ -32,7 +32,7 @@ import org.chancery.engine.spi.privacy.JointSubjectKey;
 
 /**
  * Stores the documents of cases. The applicant may open all but those of parties, and a party only their own. Staff may
- * open their own organisation's documents, and the applicant's and parties' if the {@link DocumentAccessPolicy} allows it. 
+ * open their own organisation's documents, and the applicant's and parties' if the {@link DocumentAccessPolicy} allows it.
  * The reviewer of an appeal may open what the applicant may. Other viewers may open none.
  */
 record CaseDocumentStore(
@@ -84,7 +84,9 @@ record CaseDocumentStore(
             return row.toRedactedDocument(State.WITHDRAWN);
         }
         boolean visible = viewer.isParticipant(row.by())
-                ? viewer.is(row.by()) || canInspect || viewer.reviewer() && row.by().equals(viewer.file().applicant())
+                ? viewer.is(row.by())
+                        || canInspect
+                        || viewer.reviewer() && row.by().equals(viewer.file().applicant())
                 : viewer.isApplicant() || viewer.reviewer() || row.isFromOrganisationOf(viewer);
         if (!visible) {
             return row.toRedactedDocument(State.HIDDEN);
@@ -118,7 +120,8 @@ record CaseDocumentStore(
                 try {
                     Content content = gate.disclose(session -> content(owner, from, row.id(), session));
                     quota.runSerially(
-                            owner.personId(), () -> store(office, owner, to, row.field(), content.name(), content.bytes(), Set.of()));
+                            owner.personId(),
+                            () -> store(office, owner, to, row.field(), content.name(), content.bytes(), Set.of()));
                 } catch (AlreadyDone | NotPermitted | EngineException.NotFound | EngineException.InvalidInput skipped) {
                     // It is there already or was erased, or the case does not accept it. Staff can ask for it.
                 }

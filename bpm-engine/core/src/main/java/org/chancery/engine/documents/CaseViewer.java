@@ -14,7 +14,13 @@ import org.chancery.engine.spi.cases.CaseEntity;
  * @param reviewer whether they have an open task in an appeal against the case
  * @param parties the person id of each party that has joined, by name
  */
-record CaseViewer(Actor actor, CaseEntity file, Visibility visibility, boolean staff, boolean reviewer, Map<String, String> parties) {
+record CaseViewer(
+        Actor actor,
+        CaseEntity file,
+        Visibility visibility,
+        boolean staff,
+        boolean reviewer,
+        Map<String, String> parties) {
 
     boolean isApplicant() {
         return is(file.applicant());

@@ -257,7 +257,12 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                                 "select c.*, m.UNREAD_ from CH_MENTION m"
                                         + " join CH_COMMENT c on c.CASE_NUMBER_ = m.CASE_NUMBER_ and c.ID_ = m.COMMENT_ID_"
                                         + " where m.CASE_NUMBER_ = ? and m.PERSON_ID_ = ? and m.UNREAD_ = ?",
-                                row -> new Mention(file.number(), file.definitionId(), file.title(), mapComment(row), row.getString("BY_").equals(file.applicant())),
+                                row -> new Mention(
+                                        file.number(),
+                                        file.definitionId(),
+                                        file.title(),
+                                        mapComment(row),
+                                        row.getString("BY_").equals(file.applicant())),
                                 file.number(),
                                 actor.personId(),
                                 unread ? 1 : 0)

@@ -354,7 +354,7 @@ public final class DefaultStandardActionService implements StandardActionService
                 sendToOffice(connection, author, encrypted);
             } else {
                 comments.insertShared(connection, author, encrypted, actor.organisation(), Set.of());
-                CaseExtension.installed().forEach(module -> module.onMessageToApplicant(caseNumber));
+                CaseExtension.installed().forEach(module -> module.onMessageToApplicant(caseNumber, context.clock()));
             }
             CaseEventRecorder events =
                     new CaseEventRecorder(connection, author.file().rootId());

@@ -456,7 +456,8 @@ public final class EngineBootstrap {
                 .run(main -> LookupExtension.isListed(main, source, key));
     }
 
-    private void registerCasework(EngineComponents c, CaseAccessPolicy rights, FormInputValidator input, CachePrefetcher prefetcher) {
+    private void registerCasework(
+            EngineComponents c, CaseAccessPolicy rights, FormInputValidator input, CachePrefetcher prefetcher) {
         TransactionRunner transactions = c.transactions();
         DeploymentResourceCache files = c.models().files();
         var organisation = new DefaultOrganisationService(transactions, shard, c.tasks(), c.models(), c.clock());

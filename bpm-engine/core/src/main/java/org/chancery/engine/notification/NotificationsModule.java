@@ -13,7 +13,6 @@ import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.CaseTable;
-import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.template.TaskTemplate;
@@ -61,21 +60,21 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
 
     @Override
     public void onCaseStarted(String caseNumber, InstantSource clock) {
-        new CaseNotificationListener(caseNumber, true).register();
+        new CaseNotificationListener(caseNumber, true, clock).register();
     }
 
     @Override
     public void onCaseChanged(String caseNumber, InstantSource clock) {
-        new CaseNotificationListener(caseNumber, false).register();
+        new CaseNotificationListener(caseNumber, false, clock).register();
     }
 
     @Override
-    public void onMessageToApplicant(String caseNumber) {
+    public void onMessageToApplicant(String caseNumber, InstantSource clock) {
         new CaseNotifier(
                         CommandTransactionRunner.connection(),
                         TaskAuthorizationSession.files(),
                         caseNumber,
-                        EngineTransaction.now())
+                        clock.instant())
                 .notifyApplicant(NotificationService.Kind.MESSAGE);
     }
 

@@ -100,9 +100,11 @@ public class ApplicationFormView extends AbstractConsoleView
         steps = new ApplicationSteps(
                 engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
         Optional<ApplicationDraftService.Draft> draft = findDraft()
-                .filter(saved -> earlierCase.isEmpty() || earlierCase.get().equals(saved.values().get(DRAFT_EARLIER_CASE)));
+                .filter(saved -> earlierCase.isEmpty()
+                        || earlierCase.get().equals(saved.values().get(DRAFT_EARLIER_CASE)));
         Map<String, Object> values = AccountPrefill.fill(steps.schema(), submitter.accountValues());
-        earlierCase.ifPresent(number -> values.putAll(steps.withoutFiles(appeals().answers(CurrentUser.actor(), number))));
+        earlierCase.ifPresent(
+                number -> values.putAll(steps.withoutFiles(appeals().answers(CurrentUser.actor(), number))));
         draft.ifPresent(saved -> values.putAll(saved.values()));
         if (values.remove(DRAFT_EARLIER_CASE) instanceof String number) {
             earlierCase = Optional.of(number);

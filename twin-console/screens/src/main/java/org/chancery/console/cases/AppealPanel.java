@@ -81,7 +81,8 @@ public class AppealPanel extends Div implements ConsoleModule.CasePanel {
                     new Paragraph(getTranslation("appeal.follows.text", appeal.original())),
                     link("appeal.open", appeal.number()));
         }
-        Section section = section("appeal-origin", getTranslation("appeal.against"), link("appeal.original", appeal.original()));
+        Section section =
+                section("appeal-origin", getTranslation("appeal.against"), link("appeal.original", appeal.original()));
         if (own) {
             appeal.newCase().ifPresent(newCase -> section.add(link("appeal.new-case", newCase)));
             if (appeal.awaitsApplication()) {
@@ -117,7 +118,10 @@ public class AppealPanel extends Div implements ConsoleModule.CasePanel {
             SimpleForm form = new SimpleForm(errors);
             LabelledField grounds = form.addField(
                     AppealService.GROUNDS,
-                    LabelledField.textArea("appeal-grounds", getTranslation("appeal.grounds"), getTranslation("appeal.grounds.hint"))
+                    LabelledField.textArea(
+                                    "appeal-grounds",
+                                    getTranslation("appeal.grounds"),
+                                    getTranslation("appeal.grounds.hint"))
                             .with("maxlength", String.valueOf(MAX_GROUNDS)));
             form.onSubmit(getTranslation("appeal.send"), () -> {
                 appeals.lodge(CurrentUser.actor(), summary.number(), grounds.value());

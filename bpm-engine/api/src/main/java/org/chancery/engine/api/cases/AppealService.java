@@ -78,5 +78,9 @@ public interface AppealService {
      * @param origin the appeal that this case is, or that it follows
      */
     record Overview(
-            boolean ownCase, Optional<Instant> appealBy, boolean canApplyAgain, Optional<Appeal> against, Optional<Appeal> origin) {}
+            boolean ownCase,
+            Optional<Instant> appealBy,
+            boolean canApplyAgain,
+            Optional<Appeal> against,
+            Optional<Appeal> origin) {}
 }

@@ -41,7 +41,7 @@ public interface CaseExtension extends EngineModule {
     default void onCaseEnded(Connection connection, CaseEntity ended, EndedProcess instance) {}
 
     /** Called when a member of staff writes to the applicant. */
-    default void onMessageToApplicant(String caseNumber) {}
+    default void onMessageToApplicant(String caseNumber, InstantSource clock) {}
 
     /** Called on the user's node after they have applied or joined as a party, also if it was a retry. Must not throw. */
     default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
