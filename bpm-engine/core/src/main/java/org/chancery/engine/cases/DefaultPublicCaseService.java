@@ -30,14 +30,30 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Sha256;
 
 /** Reads guides from the deployed models, and tracking data and published totals from one shard. */
-public record DefaultPublicCaseService(
-        TransactionRunner transactions, DeploymentResourceCache files, Ledger ledger, String shard, ZoneId zone)
-        implements PublicCaseService {
+public final class DefaultPublicCaseService implements PublicCaseService {
 
     /** Crockford's base 32, which omits the letters that look like digits. Twelve of them have 60 bits. */
     private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
     private static final int CODE_LENGTH = 12;
+
+    private final TransactionRunner transactions;
+    private final DeploymentResourceCache files;
+    private final Ledger ledger;
+    private final String shard;
+    private final ZoneId zone;
+
+    /** By case number. Deriving a code takes longer for an archived case, which would tell that it has ended. */
+    private final OnceOnlyCache<String, Optional<String>> codes = new OnceOnlyCache<>();
+
+    public DefaultPublicCaseService(
+            TransactionRunner transactions, DeploymentResourceCache files, Ledger ledger, String shard, ZoneId zone) {
+        this.transactions = transactions;
+        this.files = files;
+        this.ledger = ledger;
+        this.shard = shard;
+        this.zone = zone;
+    }
 
     @Override
     public Guide guide(String definitionId) {
@@ -93,7 +109,7 @@ public record DefaultPublicCaseService(
         return transactions
                 .run(connection -> new CaseRepository(connection)
                         .findSummary(caseNumber)
-                        .filter(candidate -> code(connection, candidate)
+                        .filter(candidate -> codes.get(candidate.number(), () -> code(connection, candidate))
                                 .filter(right -> MessageDigest.isEqual(right.getBytes(StandardCharsets.UTF_8), given))
                                 .isPresent()))
                 .orElseThrow(() -> new EngineException.NotFound("case", caseNumber));

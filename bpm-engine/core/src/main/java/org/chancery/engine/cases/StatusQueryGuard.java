@@ -2,9 +2,7 @@ package org.chancery.engine.cases;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 import org.chancery.engine.spi.record.ParsedRecord;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
@@ -18,13 +16,11 @@ import org.chancery.ledger.RecordOpening;
  * and opening it takes longer for a larger record. So each leaf is opened once, and a caller cannot add up that time.
  */
 final class StatusQueryGuard {
-    private static final int MAX_CACHED_LEAVES = 50_000;
-
     /** @param cases the pseudonyms of the cases whose status it records */
     private record LeafSummary(boolean isPublic, List<String> cases) {}
 
     private final Ledger ledger;
-    private final SequencedMap<Long, LeafSummary> cache = new LinkedHashMap<>();
+    private final OnceOnlyCache<Long, LeafSummary> cache = new OnceOnlyCache<>();
 
     StatusQueryGuard(Ledger ledger) {
         this.ledger = ledger;
@@ -42,12 +38,8 @@ final class StatusQueryGuard {
         return summarize(leaf).isPublic();
     }
 
-    private synchronized LeafSummary summarize(long index) {
-        LeafSummary summary = cache.computeIfAbsent(index, first -> read(ledger.leaf(index)));
-        if (cache.size() > MAX_CACHED_LEAVES) {
-            cache.pollFirstEntry();
-        }
-        return summary;
+    private LeafSummary summarize(long index) {
+        return cache.get(index, () -> read(ledger.leaf(index)));
     }
 
     private LeafSummary read(Leaf leaf) {

@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -48,6 +49,8 @@ public final class LedgerRecordFactory {
 
     /** The oldest version that a node can apply, which release 1.0.0 wrote. */
     public static final int OLDEST_VERSION = 3;
+
+    private static final Duration LONGEST_TRANSACTION = Duration.ofMinutes(1);
 
     /** A record that is ready to be proposed, with the metadata that the database stores about it. */
     record PreparedRecord(LedgerEntry entry, String kind, Map<String, CasePseudonymRegistry.CaseIdentity> cases) {
@@ -100,7 +103,8 @@ public final class LedgerRecordFactory {
                         ? "schema"
                         : changes.kind(!transaction.transitions().isEmpty());
         List<BusinessTransition> compacted = TransitionCompactor.compact(transaction.transitions());
-        Instant time = compacted.isEmpty() ? now() : compacted.getFirst().at().truncatedTo(ChronoUnit.MILLIS);
+        Instant time =
+                compacted.isEmpty() ? now() : recordTime(compacted.getFirst().at());
         compacted.addAll(changes.transitions(compacted.isEmpty(), time));
         if (kind.equals("deployment") || kind.equals("schema")) { // nodes and verifiers read these without an opening
             compacted.stream().filter(transition -> transition.root().isEmpty()).forEach(BusinessTransition::publish);
@@ -138,6 +142,16 @@ public final class LedgerRecordFactory {
         }
         members.putAll(common);
         return new PreparedRecord(toEntry(id, members, transitions.encode(seed), part), kind, cases);
+    }
+
+    /**
+     * Dates a record after its transaction's work. Anyone can see when a leaf appears, so an earlier time would tell how
+     * long the work took, and hence its service. Events that are far from the node's clock keep their simulated time.
+     */
+    private Instant recordTime(Instant firstEvent) {
+        Instant start = firstEvent.truncatedTo(ChronoUnit.MILLIS);
+        Instant now = now();
+        return now.isAfter(start) && now.isBefore(start.plus(LONGEST_TRANSACTION)) ? now : start;
     }
 
     private byte[] randomSeed() {
