@@ -64,7 +64,7 @@ public final class DocumentPanelFactory {
      * @param stepNames returns the name of a step in the task's process
      * @param onTaskEnded shows the confirmation after the case is sent back
      */
-    public Component standardActionPanel(
+    public StandardActionPanel standardActionPanel(
             String taskId, String caseNumber, UnaryOperator<String> stepNames, Consumer<MessageBanner> onTaskEnded) {
         return new StandardActionPanel(this, taskId, caseNumber, stepNames, onTaskEnded);
     }

@@ -30,7 +30,7 @@ import org.chancery.engine.api.task.StandardActionService.Options;
 import org.chancery.engine.api.task.StandardActionService.Request;
 
 /** Shows a staff task's requests and their answers, and offers the standard actions to its assignee. */
-class StandardActionPanel extends Div {
+public class StandardActionPanel extends Div {
     private final transient DocumentPanelFactory context;
     private final transient StandardActionService service;
     private final String taskId;
@@ -56,10 +56,15 @@ class StandardActionPanel extends Div {
         this.caseNumber = caseNumber;
         this.stepNames = stepNames;
         this.onTaskEnded = onTaskEnded;
-        addClassName("standard-actions");
-        add(feedback, requests, forms);
+        forms.addClassName("standard-actions");
+        add(feedback, requests);
         refresh();
         context.live.subscribe(this, this::refresh);
+    }
+
+    /** Returns the actions' forms, which belong beside the task's own form and are not a child of this panel. */
+    public Component forms() {
+        return forms;
     }
 
     /** Keeps the forms, and what was typed into them, unless the available actions have changed. */

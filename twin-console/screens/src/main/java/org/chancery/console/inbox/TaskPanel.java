@@ -13,6 +13,7 @@ import java.util.Map;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.cases.TaskSummaryPanel;
+import org.chancery.console.documents.StandardActionPanel;
 import org.chancery.console.form.AccountPrefill;
 import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
@@ -70,7 +71,9 @@ class TaskPanel extends Div {
         TabPanel tabs = new TabPanel(listener::onTabSelected);
         if (staff) {
             if (!task.group().isEmpty()) {
-                about.add(context.standardActions(task, getLocale(), listener::onFinished));
+                StandardActionPanel actions = context.standardActions(task, getLocale(), listener::onFinished);
+                about.add(actions);
+                work.add(actions.forms());
             }
             tabs.addTab("summary", summary);
             about.add(tabs);

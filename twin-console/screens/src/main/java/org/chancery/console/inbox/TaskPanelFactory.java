@@ -10,6 +10,7 @@ import org.chancery.console.cases.AppealPanel;
 import org.chancery.console.cases.CaseProgressPanel;
 import org.chancery.console.documents.DocumentChecklistPanel;
 import org.chancery.console.documents.DocumentPanelFactory;
+import org.chancery.console.documents.StandardActionPanel;
 import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
@@ -79,7 +80,7 @@ public final class TaskPanelFactory {
         return documentPanels.checklistPanel(task.caseNumber());
     }
 
-    Component standardActions(UserTaskService.Task task, Locale locale, Consumer<MessageBanner> onTaskEnded) {
+    StandardActionPanel standardActions(UserTaskService.Task task, Locale locale, Consumer<MessageBanner> onTaskEnded) {
         return documentPanels.standardActionPanel(
                 task.id(),
                 task.caseNumber(),
