@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.Leaf;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,16 +28,16 @@ class DecisionRecordsTest {
             camunda:mapDecisionResult="collectEntries"/>
             <sequenceFlow %s sourceRef="d" targetRef="e"/><endEvent id="e"/></process></definitions>""";
 
-    private final InMemoryLedger ledger = new InMemoryLedger();
-    private GatedEngineFixture node;
+    private static final InMemoryLedger LEDGER = new InMemoryLedger();
+    private static GatedEngineFixture node;
 
-    @BeforeEach
-    void start() throws Exception {
-        node = new GatedEngineFixture(ledger, GatedEngineFixture.emptyDatabase());
+    @BeforeAll
+    static void start() throws Exception {
+        node = new GatedEngineFixture(LEDGER, GatedEngineFixture.emptyDatabase());
     }
 
-    @AfterEach
-    void stop() {
+    @AfterAll
+    static void stop() {
         node.close();
     }
 
@@ -76,10 +76,10 @@ class DecisionRecordsTest {
         node.engine
                 .getRuntimeService()
                 .startProcessInstanceByKey("p", Map.of("barred", barred, "open", true, "amount", 7));
-        Leaf last = ledger.leaf(ledger.head().size() - 1);
+        Leaf last = LEDGER.leaf(LEDGER.head().size() - 1);
         JsonNode transitions = JsonMapper.builderWithJackson2Defaults()
                 .build()
-                .readTree(ledger.record(last))
+                .readTree(LEDGER.record(last))
                 .get("transitions");
         return StreamSupport.stream(transitions.spliterator(), false)
                 .filter(transition -> transition.get("type").asString().equals("decision"))
