@@ -229,11 +229,12 @@ class AppealsTest {
     }
 
     @Test
-    void partialGrantCanBeAppealed() {
+    void partialGrantIsNeverOpenedAgain() {
         deploy(PERMIT.with(Map.of("permit.bpmn", BPMN.replace("REFUSED", "GRANTED_IN_PART"))));
         refuse(ANSWERS);
 
-        assertThat(values(REVIEWER, lodge())).contains("The lease is valid.");
+        assertRefused("appeal.no-decision", this::lodge);
+        assertThat(appeals.overview(APPLICANT, original).canApplyAgain()).isFalse();
     }
 
     @Test

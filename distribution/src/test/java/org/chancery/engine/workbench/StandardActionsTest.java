@@ -186,7 +186,9 @@ class StandardActionsTest {
         assertRefused("task.action-unavailable", () -> actions.askApplicant(LI, task, "And the plan."));
 
         PackSandbox.play(interpreter, "3 days pass");
-        String lease = engine.documents().attach(APPLICANT, number, "lease.pdf", PDF);
+        String unrelated = engine.documents().attach(APPLICANT, number, "for-another-office.pdf", PDF);
+        String lease = engine.documents()
+                .attachFor(APPLICANT, number, requestTo(APPLICANT).id(), "lease.pdf", PDF, Set.of());
         actions.answer(APPLICANT, number, requestTo(APPLICANT).id(), State.ANSWERED, "Here it is.");
 
         assertThat(engine.cases().nextActions(APPLICANT, number)).isEmpty();
@@ -194,6 +196,7 @@ class StandardActionsTest {
         assertThat(engine.documents().unreadMentions(LI)).isOne();
         assertThat(engine.documents().content(LI, number, lease).bytes()).isEqualTo(PDF);
         assertRefused("document.not-shown", () -> engine.documents().content(LI, number, earlier));
+        assertRefused("document.not-shown", () -> engine.documents().content(LI, number, unrelated));
         complete(LI);
     }
 
@@ -291,6 +294,29 @@ class StandardActionsTest {
         assertThat(isApprovedByTwo()).isTrue();
     }
 
+    @Test
+    void senderCannotRepeatTheStepThatTheyAreToApprove() {
+        complete(LI);
+        actions.sendBack(WANG, claim(WANG), "check", "Again");
+
+        assertRefused("task.four-eyes", () -> complete(WANG));
+        complete(LI);
+        assertThat(isApprovedByTwo()).isFalse();
+        complete(WANG);
+        assertThat(isApprovedByTwo()).isTrue();
+    }
+
+    @Test
+    void applicantRepliesOnlyToAnOfficeThatHasWritten() {
+        assertRefused("task.no-messages", () -> actions.sendMessage(APPLICANT, number, "amr", "Hello"));
+        actions.sendMessage(WANG, number, "", "Which floor?");
+
+        assertRefused("task.no-messages", () -> actions.sendMessage(APPLICANT, number, "tax", "The third."));
+        actions.sendMessage(APPLICANT, number, "amr", "The third.");
+
+        assertThat(engine.documents().unreadMentions(WANG)).isOne();
+    }
+
     private boolean isApprovedByTwo() {
         String id = task().id();
         return engine.transactions()
@@ -312,7 +338,7 @@ class StandardActionsTest {
 
         assertThat(actions.options(LI, seal).actions()).isEmpty();
         assertRefused("task.action-unavailable", () -> actions.sendBack(LI, seal, "sign", "Again"));
-        assertRefused("task.no-messages", () -> actions.sendMessage(APPLICANT, number, "Hello"));
+        assertRefused("task.no-messages", () -> actions.sendMessage(APPLICANT, number, "", "Hello"));
     }
 
     @Test
@@ -320,9 +346,9 @@ class StandardActionsTest {
         assertThat(actions.options(LI, claim(LI)).actions()).contains(StandardAction.MESSAGE);
         engine.documents().comment(LI, number, "Internal", List.of());
 
-        actions.sendMessage(APPLICANT, number, "When will I hear?");
+        actions.sendMessage(APPLICANT, number, "", "When will I hear?");
         PackSandbox.play(interpreter, "1 minutes pass");
-        actions.sendMessage(LI, number, "On Friday.");
+        actions.sendMessage(LI, number, "", "On Friday.");
 
         assertThat(engine.documents().mentions(LI)).singleElement().matches(DocumentService.Mention::fromApplicant);
         assertThat(engine.documents().unreadMentions(LI)).isOne();

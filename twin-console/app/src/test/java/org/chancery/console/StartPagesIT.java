@@ -124,15 +124,15 @@ class StartPagesIT {
 
     @ParameterizedTest
     @CsvSource({
-        "analyst,workbench,#change-service option:not([value=''])",
-        "analyst,in-force,#in-force-service option",
-        "registrar,substitutions,.ticks label"
+        "analyst,workbench,#change-service option:not([value='']),1",
+        "analyst,in-force,#in-force-service option,1",
+        "registrar,substitutions,.ticks label,0"
     })
-    void servicesAreListedByTitle(String person, String path, String selector) {
+    void servicesAreListedByTitle(String person, String path, String selector, int appealProcesses) {
         Page page = openAs(person);
         page.navigate(path);
 
-        assertThat(page.locator(selector)).hasCount(SERVICES);
+        assertThat(page.locator(selector)).hasCount(SERVICES + appealProcesses);
         List<String> titles = page.locator(selector).allTextContents();
         assertThat(titles).isSorted();
         screens.screenshot(page, "thirty-" + path);

@@ -111,7 +111,10 @@ public record CaseReopener(EngineComponents engine, FormInputValidator input, De
         FormSchema form = OriginalAnswers.startForm(engine, version.getId());
         OriginalAnswers answers =
                 transactions.run(connection -> OriginalAnswers.read(connection, engine, original, form));
-        if (!answers.complete()) {
+        Actor applicant = new Actor(original.applicant(), original.org(), Set.of(Actor.Role.APPLICANT), Set.of());
+        boolean edited = engine.cases().auditTrail(applicant, original.number()).stream()
+                .anyMatch(step -> step.transition().equals("edited"));
+        if (!answers.complete() || edited || original.status() != CaseService.Status.REFUSED) {
             throw new EngineException.NotPermitted("appeal.needs-applicant", Map.of());
         }
         Map<String, Object> values = input.validateWithoutDocuments(form, answers.values());

@@ -43,7 +43,6 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
     /** Bounds how often an appeal that was withdrawn or cancelled can be lodged again. */
     private static final int MAX_ATTEMPTS = 5;
 
-    private static final Set<Status> ADVERSE = Set.of(Status.REFUSED, Status.GRANTED_IN_PART);
     private static final Set<Status> ABANDONED = Set.of(Status.WITHDRAWN, Status.TERMINATED);
 
     @Override
@@ -62,7 +61,7 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
             Optional<Appeal> origin = appeals.find(caseNumber)
                     .or(() -> appeals.findByNewCase(caseNumber))
                     .map(link -> toAppeal(connection, link));
-            boolean own = isAdverse(file) && file.applicant().equals(actor.personId());
+            boolean own = isRefusal(file) && file.applicant().equals(actor.personId());
             Optional<Instant> appealBy = own
                             && !isAppealed(connection, caseNumber)
                             && engine.models().findAppealProcess().isPresent()
@@ -105,10 +104,10 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                 awaits);
     }
 
-    /** The decision on an appeal can only be taken to court. */
-    private boolean isAdverse(CaseEntity file) {
+    /** A new case would repeat what a partial grant has given. The decision on an appeal can only be taken to court. */
+    private boolean isRefusal(CaseEntity file) {
         ProcessMetadata process = engine.models().process(file.definitionId());
-        return ADVERSE.contains(file.status()) && process.startForm().isPresent() && !process.reviewsAppeals();
+        return file.status() == Status.REFUSED && process.startForm().isPresent() && !process.reviewsAppeals();
     }
 
     private static boolean isAppealed(Connection connection, String number) {
@@ -176,7 +175,7 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
 
     private CaseEntity requireAppealable(Connection connection, Actor actor, String number) {
         CaseEntity file = requireOwnCase(connection, actor, number);
-        if (!isAdverse(file)) {
+        if (!isRefusal(file)) {
             throw new NotPermitted("appeal.no-decision", Map.of());
         }
         if (isAppealed(connection, number)) {

@@ -131,7 +131,7 @@ public final class CaseAccessPolicy {
 
     /** Returns whether the actor may do an open task in an appeal against this case. */
     public boolean isReviewer(Actor actor, CaseEntity file, CaseRepository cases) {
-        return (file.status() == CaseService.Status.REFUSED || file.status() == CaseService.Status.GRANTED_IN_PART)
+        return file.status() == CaseService.Status.REFUSED
                 && new AppealRepository(cases.connection())
                         .findAgainst(file.number()).stream().anyMatch(link -> hasOpenTask(actor, link.appeal(), cases));
     }

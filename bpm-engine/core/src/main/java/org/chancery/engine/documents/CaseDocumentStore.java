@@ -22,7 +22,9 @@ import org.chancery.engine.api.document.DocumentService.Document;
 import org.chancery.engine.api.document.DocumentService.State;
 import org.chancery.engine.api.document.DocumentService.Type;
 import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TaskRequestRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.disclosure.DataRequest;
@@ -134,6 +136,8 @@ record CaseDocumentStore(
         CaseRepository cases = new CaseRepository(connection);
         return cases.findFiler(number)
                 .filter(actor.personId()::equals)
+                .filter(clerk ->
+                        new AppealRepository(connection).findByNewCase(number).isEmpty())
                 .flatMap(clerk -> cases.findByNumber(number))
                 .filter(file -> file.startedAt()
                         .plus(COUNTER_UPLOAD_PERIOD)
@@ -147,13 +151,13 @@ record CaseDocumentStore(
             Actor actor, Actor owner, String number, String field, String name, byte[] content, Set<String> about) {
         UUID commandId = CommandIdContext.nextOrRandom();
         String id = RecordId.format(commandId);
-        record Target(Set<String> persons, boolean isChecklistItem) {}
+        record Target(Set<String> persons, boolean isRequested) {}
         Target target = context.transactions().run(connection -> {
             CaseViewer author =
                     requireCanAttach(connection, context.requireViewer(connection, owner, number), content.length);
             return new Target(
                     context.parties(connection, author).subjectsForDocument(about, name),
-                    checklist.accepts(connection, author, field));
+                    checklist.accepts(connection, author, field) || isAskedBy(connection, author, field));
         });
         Type type = validator.requireAllowedType(content);
         boolean scanned = validator.scan(number, content);
@@ -179,7 +183,7 @@ record CaseDocumentStore(
                 owner.organisation(),
                 context.clock().instant(),
                 false,
-                target.isChecklistItem() ? field : "");
+                target.isRequested() ? field : "");
         context.runAs(actor, commandId, connection -> {
             CaseViewer author =
                     requireCanAttach(connection, context.lockCase(connection, owner, number), content.length);
@@ -188,6 +192,15 @@ record CaseDocumentStore(
             recordTransition(connection, author.file(), "attached", row);
         });
         return id;
+    }
+
+    private boolean isAskedBy(Connection connection, CaseViewer author, String requestId) {
+        return author.isApplicant()
+                && new TaskRequestRepository(connection)
+                        .findOfOpenTasks(author.caseNumber()).stream()
+                                .anyMatch(request -> request.id().equals(requestId)
+                                        && request.awaitsApplicant(
+                                                context.clock().instant()));
     }
 
     private CaseViewer requireCanAttach(Connection connection, CaseViewer viewer, int size) {

@@ -189,15 +189,16 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                 .getFirst();
     }
 
-    /** Returns the member of staff who last wrote to the applicant. */
-    Optional<Author> findLastCorrespondent(Connection connection, CaseEntity file) {
+    /** Returns the member of staff of this office who last wrote to the applicant. */
+    Optional<Author> findLastCorrespondent(Connection connection, CaseEntity file, String office) {
         return Jdbc.first(
                 connection,
                 "select ORG_, BY_ from CH_COMMENT where CASE_NUMBER_ = ? and SHARED_ = 1 and BY_ <> ?"
-                        + " order by AT_ desc, ID_ desc",
+                        + " and ORG_ = ? order by AT_ desc, ID_ desc",
                 row -> new Author(row.getString(1), row.getString(2)),
                 file.number(),
-                file.applicant());
+                file.applicant(),
+                office);
     }
 
     private void checkQuota(Connection connection, CaseViewer author) {

@@ -35,6 +35,7 @@ import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.engine.task.DefaultUserTaskService;
+import org.chancery.engine.task.OwnCaseCheck;
 import org.chancery.engine.task.TaskReturner;
 import org.chancery.engine.task.UserTaskPermissions;
 import org.operaton.bpm.engine.impl.context.Context;
@@ -104,7 +105,8 @@ public final class DefaultStandardActionService implements StandardActionService
         // All defects must be named at once (行政许可法 Art 32), so a task has one open request at a time.
         boolean waiting = requests.findByTask(task.getId()).stream().anyMatch(one -> one.awaitsApplicant(now()));
         long asked = requests.findByCase(file.number()).stream()
-                .filter(request -> request.kind() == Kind.APPLICANT)
+                .filter(request ->
+                        request.kind() == Kind.APPLICANT && request.element().equals(task.getTaskDefinitionKey()))
                 .count();
         if (waiting || asked >= MAX_APPLICANT_REQUESTS || file.isExOfficio()) {
             actions.remove(StandardAction.REQUEST);
@@ -180,12 +182,12 @@ public final class DefaultStandardActionService implements StandardActionService
     @Override
     public void askColleague(Actor actor, String taskId, Actor colleague, boolean forApproval, String text) {
         execute(actor, taskId, StandardAction.CONSULT, text, command -> {
+            CaseEntity file = command.author().file();
             require(
                     !colleague.personId().equals(actor.personId())
-                            && DocumentContext.isStaff(
-                                    command.connection(),
-                                    colleague,
-                                    command.author().file()),
+                            && DocumentContext.isStaff(command.connection(), colleague, file)
+                            && !OwnCaseCheck.isOwnCase(command.connection(), file, colleague.personId())
+                            && !OwnCaseCheck.isRecused(command.connection(), file.number(), colleague.personId()),
                     "task.colleague-ineligible");
             comments.insert(
                     command.connection(),
@@ -346,12 +348,12 @@ public final class DefaultStandardActionService implements StandardActionService
     }
 
     @Override
-    public void sendMessage(Actor actor, String caseNumber, String text) {
+    public void sendMessage(Actor actor, String caseNumber, String office, String text) {
         write(actor, caseNumber, text, (connection, encrypted) -> {
             CaseViewer author = context.lockCase(connection, actor, caseNumber);
             require(canSendMessage(connection, author), "task.no-messages");
             if (author.isApplicant()) {
-                sendToOffice(connection, author, encrypted);
+                sendToOffice(connection, author, office, encrypted);
             } else {
                 comments.insertShared(connection, author, encrypted, actor.organisation(), Set.of());
                 CaseExtension.installed().forEach(module -> module.onMessageToApplicant(caseNumber, context.clock()));
@@ -362,20 +364,16 @@ public final class DefaultStandardActionService implements StandardActionService
         });
     }
 
-    /** Replies to whoever wrote last. A first message is for all the case's staff, and its assignees are told. */
-    private void sendToOffice(Connection connection, CaseViewer applicant, EncryptedText text) {
-        Optional<CommentStore.Author> last = comments.findLastCorrespondent(connection, applicant.file());
+    /** Tells whoever wrote last for the office. A message for all the case's staff is announced to its assignees. */
+    private void sendToOffice(Connection connection, CaseViewer applicant, String office, EncryptedText text) {
+        Optional<CommentStore.Author> last = comments.findLastCorrespondent(connection, applicant.file(), office);
+        require(office.isEmpty() || last.isPresent(), "task.no-messages");
         Set<String> mentioned = last.map(author -> Set.of(author.personId()))
                 .orElseGet(() -> findOpenTasks(connection, applicant.file()).stream()
                         .filter(OpenTask::allowsMessages)
                         .flatMap(task -> task.assignee().stream())
                         .collect(Collectors.toSet()));
-        comments.insertShared(
-                connection,
-                applicant,
-                text,
-                last.map(CommentStore.Author::organisation).orElse(""),
-                mentioned);
+        comments.insertShared(connection, applicant, text, office, mentioned);
     }
 
     private void write(Actor actor, String number, String text, BiConsumer<Connection, EncryptedText> command) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
-import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.persistence.TaskRequestRepository;
@@ -26,14 +25,11 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
         if (grantsAccess(open, viewer)) {
             return row -> true;
         }
-        List<TaskRequest> requests = open.stream()
+        List<String> requests = open.stream()
                 .flatMap(task -> new TaskRequestRepository(connection).findByTask(task.id()).stream())
+                .map(TaskRequest::id)
                 .toList();
-        return row -> requests.stream()
-                .anyMatch(request -> request.kind() == StandardActionService.Kind.APPLICANT
-                        && request.to().equals(row.by())
-                        && !row.at().isBefore(request.at())
-                        && !row.at().isAfter(request.closedAt().or(request::due).orElseThrow()));
+        return row -> requests.contains(row.field());
     }
 
     /** Returns whether the viewer may open all of the applicant's documents. */

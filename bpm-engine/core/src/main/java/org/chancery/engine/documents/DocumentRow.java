@@ -16,7 +16,7 @@ import org.chancery.engine.spi.sql.Jdbc;
  *
  * @param address the content address; see {@link JointSubjectKey#contentAddress}
  * @param encryptedLabel the commitment salt followed by the UTF-8 file name, encrypted
- * @param field the checklist item that it is for, or empty
+ * @param field the checklist item or the id of the request that it is for, or empty
  */
 record DocumentRow(
         String id,

@@ -111,6 +111,17 @@ final class SeparationOfDutiesCheck {
                 .forEach(element -> record(caseKey, voidMark(new ProcessStepRef(process, element))));
     }
 
+    /**
+     * Excludes whoever sends a case back from a step as if they had done it. If they repeated a step that it checks, a
+     * small office would have nobody left for this one. The step must be void, so that this is no approval.
+     */
+    void onSentBack(String element, Set<String> repeated, String person) {
+        Set<ProcessStepRef> others = separatedFrom(new ProcessStepRef(process, element));
+        if (repeated.stream().anyMatch(step -> others.contains(new ProcessStepRef(process, step)))) {
+            record(CaseLock.acquire(execution), new Involvement(new ProcessStepRef(process, element), person));
+        }
+    }
+
     boolean isVoid(ProcessStepRef step) {
         return involvements().contains(voidMark(step));
     }

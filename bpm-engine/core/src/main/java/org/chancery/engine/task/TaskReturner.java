@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.model.graph.GraphSearch;
 import org.chancery.engine.persistence.CaseHistoryService;
@@ -174,9 +175,11 @@ public final class TaskReturner {
                 .atElement(source.id())
                 .withInstance(execution.getActivityInstanceId())
                 .with("to", target));
-        new SeparationOfDutiesCheck(execution)
-                .voidSteps(
-                        Stream.concat(repeated.stream(), Stream.of(source.id())).toList());
+        SeparationOfDutiesCheck separation = new SeparationOfDutiesCheck(execution);
+        separation.voidSteps(
+                Stream.concat(repeated.stream(), Stream.of(source.id())).toList());
+        separation.onSentBack(
+                source.id(), repeated, ActorContext.current().orElseThrow().personId());
         findAnswersOnlyGivenAfter(target, repeated).stream()
                 .filter(execution::hasVariable)
                 .forEach(name -> execution.setVariable(name, null));

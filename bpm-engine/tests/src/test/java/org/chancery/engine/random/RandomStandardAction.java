@@ -105,7 +105,7 @@ final class RandomStandardAction implements RandomIntervention {
         switch (action) {
             case REQUEST -> service.askApplicant(CLERK, task.id(), "Send the plan.");
             case CONSULT -> service.askColleague(CLERK, task.id(), COLLEAGUE, random.nextBoolean(), "Agree?");
-            case MESSAGE -> service.sendMessage(random.nextBoolean() ? CLERK : TestActors.FOUNDER, number, "Hello");
+            case MESSAGE -> service.sendMessage(random.nextBoolean() ? CLERK : TestActors.FOUNDER, number, "", "Hello");
             case SEND_BACK -> {
                 List<String> steps = options.earlierSteps();
                 service.sendBack(CLERK, task.id(), steps.get(random.nextInt(steps.size())), "Again");

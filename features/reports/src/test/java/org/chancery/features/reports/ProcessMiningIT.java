@@ -99,7 +99,8 @@ class ProcessMiningIT {
         page.navigate("insights?service=est");
         Locator variants = page.locator("#variants tbody tr");
         assertThat(variants).hasText(new Pattern[] {
-            Pattern.compile("most frequent.*Granted\\s*2\\s*66.6%"), Pattern.compile("Without: .*Refused\\s*1\\s*33.3%")
+            Pattern.compile("most frequent.*Registered\\s*2\\s*66.6%"),
+            Pattern.compile("Without: .*Refused\\s*1\\s*33.3%")
         });
         assertThat(page.locator("#bottlenecks [data-step=register] td").nth(2)).hasText("100%");
         assertThat(page.locator("#bottlenecks [data-step=bank] td").nth(2)).hasText("33.3%");

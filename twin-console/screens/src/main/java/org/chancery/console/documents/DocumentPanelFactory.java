@@ -97,6 +97,10 @@ public final class DocumentPanelFactory {
         }
     }
 
+    String officeName(String organisation, Locale locale) {
+        return texts.find("org." + organisation, locale).orElse(organisation);
+    }
+
     StandardActionService standardActions() {
         return engine.service(StandardActionService.class);
     }

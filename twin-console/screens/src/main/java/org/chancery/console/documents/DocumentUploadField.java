@@ -21,6 +21,7 @@ import org.chancery.engine.api.document.DocumentService.ChecklistItem;
 class DocumentUploadField extends FileUploadField {
 
     private final String inputId;
+    private transient volatile Optional<String> target;
     private final Div choice = new Div();
     private transient List<String> offered = List.of();
 
@@ -28,6 +29,12 @@ class DocumentUploadField extends FileUploadField {
     DocumentUploadField(
             String id, DocumentService documents, String number, Consumer<Optional<EngineException>> onResult) {
         this(id, documents, number, Optional.empty(), onResult);
+    }
+
+    /** Makes the files answer a request, so that the task that has asked may open them. */
+    DocumentUploadField answering(String requestId) {
+        target = Optional.of(requestId);
+        return this;
     }
 
     /** @param onResult called on the UI thread for each file, with the error if it was rejected */
@@ -38,6 +45,7 @@ class DocumentUploadField extends FileUploadField {
             Optional<ChecklistItem> item,
             Consumer<Optional<EngineException>> onResult) {
         inputId = id;
+        target = item.map(ChecklistItem::field);
         add(choice);
         DocumentPolicy rules = documents.policy();
         addControls(
@@ -48,9 +56,7 @@ class DocumentUploadField extends FileUploadField {
                         + (item.isPresent() ? "" : " " + getTranslation("papers.attach.hint")),
                 FileUploadHandler.acceptedTypes(rules),
                 getTranslation("papers.attach"));
-        setHandler(
-                uploadHandler(documents, number, item.map(ChecklistItem::field), onResult),
-                getTranslation("papers.attach.lost"));
+        setHandler(uploadHandler(documents, number, onResult), getTranslation("papers.attach.lost"));
     }
 
     /** Lets the applicant say which item of the checklist a file is for. */
@@ -84,16 +90,13 @@ class DocumentUploadField extends FileUploadField {
     }
 
     private FileUploadHandler uploadHandler(
-            DocumentService documents,
-            String number,
-            Optional<String> field,
-            Consumer<Optional<EngineException>> onResult) {
+            DocumentService documents, String number, Consumer<Optional<EngineException>> onResult) {
         return new FileUploadHandler(documents.policy().maxBytes(), file -> {
             // the selection is sent with the file, as the latest checkbox update may not have arrived
             Optional<EngineException> error = ActionFeedback.catchError(() -> documents.attachFor(
                     CurrentUser.actor(),
                     number,
-                    field.orElse(file.field()),
+                    target.orElse(file.field()),
                     file.name(),
                     file.content(),
                     file.about()));

@@ -109,7 +109,9 @@ class RequestAnswerPanel extends Div implements ConsoleModule.CasePanel {
                 context.documentService(),
                 number,
                 error -> result.showResult(error, getTranslation("answer.attached")));
-        field.offerItems(context.checklist(number));
-        return new Div(new Paragraph(getTranslation("answer.documents")), field.attachWhenChosen(), result);
+        return new Div(
+                new Paragraph(getTranslation("answer.documents")),
+                field.answering(requestId).attachWhenChosen(),
+                result);
     }
 }

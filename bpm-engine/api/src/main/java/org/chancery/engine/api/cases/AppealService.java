@@ -11,7 +11,7 @@ import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
 
 /**
- * Lets the applicant of any service appeal against a refusal or a partial grant (invariant I13). The appeal is a case
+ * Lets the applicant of any service appeal against a refusal (invariant I13). The appeal is a case
  * of the process with the property {@code reviewsAppeals}. The original case never changes. Thread-safe.
  */
 public interface AppealService {
@@ -32,7 +32,7 @@ public interface AppealService {
     /**
      * Opens an appeal against the decision in the user's own case.
      *
-     * @throws EngineException.NotPermitted if there is no adverse decision, the period is over, or no process reviews
+     * @throws EngineException.NotPermitted if there is no refusal, the period is over, or no process reviews
      *     appeals
      * @throws EngineException.AlreadyDone if an appeal is open or has been decided
      */

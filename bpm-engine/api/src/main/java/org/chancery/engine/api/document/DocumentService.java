@@ -74,8 +74,8 @@ public interface DocumentService {
      * Adds a document to an open case. Restricted to the applicant and departments that have or had a task in it. For 15
      * minutes, the clerk who applied at the counter may add documents as the applicant's.
      *
-     * @param field the {@linkplain ChecklistItem#field checklist item} that the document is for. It is ignored if the
-     *     application form has no such file field, or if the document is not the applicant's.
+     * @param field the {@linkplain ChecklistItem#field checklist item} that the document is for, or the id of the
+     *     open request that it answers. It is ignored if there is neither, or if the document is not the applicant's.
      * @param name the file name; its extension is corrected to match the content
      * @param about {@linkplain Party#id ids} of the {@linkplain DocumentSet#parties parties} whose erasure also erases
      *     the document, besides the applicant and anyone named in the file name; empty for all parties

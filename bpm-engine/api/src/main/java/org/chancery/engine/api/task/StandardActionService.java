@@ -25,7 +25,7 @@ import org.chancery.engine.api.document.DocumentService.Comment;
  */
 public interface StandardActionService {
 
-    /** Maximum number of requests to the applicant in one case. */
+    /** Maximum number of requests to the applicant from one step of a case. */
     int MAX_APPLICANT_REQUESTS = 10;
 
     /** Returns what the user can do on an open task, and its requests. */
@@ -67,7 +67,7 @@ public interface StandardActionService {
     Correspondence correspondence(Actor actor, @RouteByCase String caseNumber);
 
     /**
-     * Answers a request to the user. The applicant first {@linkplain DocumentService#attach attaches} any documents.
+     * Answers a request to the user. The applicant first {@linkplain DocumentService#attachFor attaches} any documents for it.
      *
      * @param result {@link State#APPROVED} or {@link State#REJECTED} for an approval, otherwise {@link State#ANSWERED}
      * @throws EngineException.AlreadyDone if the request is no longer open
@@ -76,10 +76,15 @@ public interface StandardActionService {
     @Command("standard-actions.answer")
     void answer(Actor actor, @RouteByCase String caseNumber, String requestId, State result, String text);
 
-    /** Sends a message from the applicant to the office, or from a member of staff with an open task to the applicant. */
+    /**
+     * Sends a message from the applicant, or from a member of staff with an open task to the applicant.
+     *
+     * @param office who may read the applicant's message: an organisation that has written to them, or empty for all that
+     *     work on the case. Ignored for staff.
+     */
     @Permission(OBJECT)
     @Command("standard-actions.send-message")
-    void sendMessage(Actor actor, @RouteByCase String caseNumber, String text);
+    void sendMessage(Actor actor, @RouteByCase String caseNumber, String office, String text);
 
     /** What a request asks for. */
     enum Kind {
@@ -120,7 +125,7 @@ public interface StandardActionService {
     record Options(Set<StandardAction> actions, List<String> earlierSteps, List<Request> requests) {}
 
     /**
-     * The applicant learns which office has written, but not who.
+     * The applicant's copy of a message names the office, not its author.
      *
      * @param messages oldest first, including the requests to the applicant and their answers
      */
