@@ -75,6 +75,11 @@ public interface ConsoleModule {
          */
         void show(CaseService.Summary summary, boolean current);
 
+        /** Returns whether it now asks the applicant to act, so that the page does not say that nothing is needed. */
+        default boolean asksForAction() {
+            return false;
+        }
+
         default Placement placement() {
             return Placement.BODY;
         }

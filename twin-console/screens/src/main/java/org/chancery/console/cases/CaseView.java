@@ -247,7 +247,9 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         BpmnElementClassifier elements =
                 BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
         outcome.show(view);
-        actions.show(view, now.userTasks(), now.at() == NOW, !now.nextActions().isEmpty());
+        boolean asked =
+                !now.nextActions().isEmpty() || modulePanels.stream().anyMatch(ConsoleModule.CasePanel::asksForAction);
+        actions.show(view, now.userTasks(), now.at() == NOW, asked);
         tracker.show(view, elements);
         status.show(view, elements, now.at() == NOW);
         proofPage.removeAll();

@@ -20,6 +20,7 @@ class EndorsementPanel extends Section implements ConsoleModule.CasePanel {
 
     private final transient AttestationScreenContext context;
     private transient List<EndorsementService.Progress> shown = List.of();
+    private boolean asksForAction;
 
     EndorsementPanel(AttestationScreenContext context) {
         this.context = context;
@@ -53,7 +54,8 @@ class EndorsementPanel extends Section implements ConsoleModule.CasePanel {
                 .filter(Objects::nonNull)
                 .toList();
         instructions.forEach(text -> add(new Paragraph(text)));
-        setClassName("case-needed", !instructions.isEmpty());
+        asksForAction = !instructions.isEmpty();
+        setClassName("case-needed", asksForAction);
         for (EndorsementService.Progress step : steps) {
             UnorderedList peers = new UnorderedList();
             step.peers()
@@ -62,6 +64,11 @@ class EndorsementPanel extends Section implements ConsoleModule.CasePanel {
                             Widgets.departmentName(this, peer)))));
             add(new Paragraph(getTranslation("endorsing.count", step.endorsed().size(), step.needed())), peers);
         }
+    }
+
+    @Override
+    public boolean asksForAction() {
+        return asksForAction;
     }
 
     @Override
