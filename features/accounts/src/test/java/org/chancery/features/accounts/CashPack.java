@@ -110,7 +110,8 @@ public final class CashPack {
                         "bond",
                         COLLECT.replace("cash", "bonds").replace("=sum", "=twice") + "; <twice=5",
                         "refundPayment; earlierStep=bond-1; refundToPayer=true")
-                .replaceFirst(" camunda:formRef=.*?/>", "/>");
+                .replaceFirst(" camunda:formRef=.*?/>", "/>")
+                .replace(" isExecutable=", " name='Bond' isExecutable=");
         String book = DECLARATION.replace("\"cash\"", "\"bonds\"").replace(BANK_ACCOUNT, "DE89370400440532013000");
         return withProcesses(process)
                 .with(Map.of("bonds.book", book, "pack.json", "{\"format\":2,\"process\":\"bond\"}"));

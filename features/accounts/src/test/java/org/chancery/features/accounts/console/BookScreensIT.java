@@ -102,7 +102,7 @@ class BookScreensIT {
                 .matches("(\\w{4} ){3}\\w{4}")
                 .isEqualToIgnoringWhitespace(request.id());
         assertThat(founder.locator(".step-tracker [data-progress=ACTIVE]")).containsText("Pay the deposit");
-        assertThat(founder.locator(".case-progress")).containsText("The case is waiting for a payment");
+        assertThat(founder.locator(".case-progress")).containsText("The case is waiting for you");
         assertThat(founder.locator(".case-actions")).not().containsText("We are working");
         checkBothLanguages(founder, "payment-request", ".payment-request");
 
