@@ -6,9 +6,11 @@ import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.admin.ProcessAdminService.DryRun;
 import org.chancery.engine.api.admin.ProcessAdminService.Failure;
@@ -17,6 +19,7 @@ import org.chancery.engine.api.admin.ProcessAdminService.Request;
 import org.chancery.engine.spi.conformance.CheckerFinding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,11 +59,18 @@ class SafeMigrationTest {
             case "get" -> "<serviceTask id='get' camunda:expression='${x + 1}' camunda:resultVariable='y'/>";
             case "ask" -> "<sendTask id='ask'" + external + "/>";
             case "hear" -> "<receiveTask id='hear' messageRef='m'/>";
+            case "reply" ->
+                "<userTask id='reply' camunda:assignee='${applicant}' camunda:formRef='" + key
+                        + "' camunda:formRefBinding='deployment'/>";
             default -> "<serviceTask id='" + id + "'" + external + "/>";
         };
     }
 
     private void deploy(String paths) {
+        deploy(paths, "it-m");
+    }
+
+    private void deploy(String paths, String message) {
         StringBuilder body = new StringBuilder(
                 Stream.of(paths.split("[, ]+")).distinct().map(this::element).collect(Collectors.joining()));
         for (String path : paths.split(", ")) {
@@ -72,8 +82,8 @@ class SafeMigrationTest {
         }
         String model = """
                 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t"
-                  xmlns:camunda="http://camunda.org/schema/1.0/bpmn"><message id="m" name="it-m"/>
-                  <process id="%s" isExecutable="true">%s</process></definitions>""".formatted(key, body);
+                  xmlns:camunda="http://camunda.org/schema/1.0/bpmn"><message id="m" name="%s"/>
+                  <process id="%s" isExecutable="true">%s</process></definitions>""".formatted(message, key, body);
         office.deploy(Map.of(key + ".bpmn", model, key + ".form", "{\"id\":\"" + key + "\",\"components\":[]}"));
     }
 
@@ -114,6 +124,28 @@ class SafeMigrationTest {
         assertThat(preview().items()).isEmpty();
         assertThat(preview().refused()).containsExactly(new Failure(number, "operation." + code, at));
         assertThat(migrate(number)).isEqualTo(preview().refused());
+    }
+
+    @Test
+    void caseThatWaitsForAMessageIsRefusedIfItsNameHasChanged() {
+        deploy("s hear e");
+        String number = office.start(key, Map.of());
+        deploy("s hear e", "it-renamed");
+
+        assertThat(preview().refused()).containsExactly(new Failure(number, "operation.other-message", "hear"));
+    }
+
+    @Test
+    void caseOfAnErasedApplicantIsRefusedIfTheNewVersionAsksThem() {
+        Actor leaver = new Actor("p-leaver", "", Set.of(Actor.Role.APPLICANT), Set.of());
+        deploy("s a e");
+        String number = office.node.cases().start(leaver, key, Map.of(), key);
+        deploy("s a reply e");
+        assertThat(preview().refused()).isEmpty();
+
+        office.keys.erase(leaver.personId());
+
+        assertThat(preview().refused()).containsExactly(new Failure(number, "operation.nobody-to-ask", "reply"));
     }
 
     @ParameterizedTest

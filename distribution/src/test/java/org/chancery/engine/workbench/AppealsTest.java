@@ -15,12 +15,15 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.cases.AppealService.Appeal;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.document.DocumentService.Document;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.task.StandardActionService;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.scenario.ScenarioEnvironment;
 import org.chancery.engine.scenario.ScenarioInterpreter;
 import org.chancery.engine.spi.scenario.ScenarioActors;
@@ -339,6 +342,43 @@ class AppealsTest {
 
         assertThat(appeal().awaitsApplication()).isTrue();
         assertThat(appeals.answers(APPLICANT, original)).containsKey("area").doesNotContainKey("home");
+    }
+
+    @Test
+    void applicantSendsTheFormThemselvesIfAnOperatorHasEditedTheirAnswers() {
+        original = apply(ANSWERS);
+        engine.service(ProcessAdminService.class)
+                .editVariable(TestActors.ADMIN, original, "area", "12", "90", ProcessAdminService.Reason.WRONG_VALUE);
+        complete(DECIDER, original, Map.of());
+        lodge();
+
+        rule("uphold");
+
+        assertThat(appeal().newCase()).isEmpty();
+        assertThat(appeal().awaitsApplication()).isTrue();
+    }
+
+    @Test
+    void reviewerCannotConsultWhoeverDecidedTheOriginal() {
+        refuse(ANSWERS);
+        String task = engine.tasks().inbox(REVIEWER, lodge()).getFirst().id();
+        engine.tasks().claim(REVIEWER, task);
+        StandardActionService actions = engine.service(StandardActionService.class);
+
+        assertRefused("task.colleague-ineligible", () -> actions.askColleague(REVIEWER, task, DECIDER, true, "Agree?"));
+        actions.askColleague(REVIEWER, task, clerk("qian", "justice"), true, "Agree?");
+    }
+
+    @Test
+    void applicantWhoWithdrawsToCorrectAnAnswerCanApplyAgainButNotAppeal() {
+        original = apply(ANSWERS);
+        assertThat(appeals.overview(APPLICANT, original).canApplyAgain()).isFalse();
+
+        engine.cases().withdraw(APPLICANT, original);
+
+        assertThat(appeals.overview(APPLICANT, original).canApplyAgain()).isTrue();
+        assertThat(appeals.overview(APPLICANT, original).appealBy()).isEmpty();
+        assertThat(appeals.answers(APPLICANT, original)).containsEntry("home", "1 Poplar Road");
     }
 
     @Test

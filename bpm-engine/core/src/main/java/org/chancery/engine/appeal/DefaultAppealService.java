@@ -61,8 +61,9 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
             Optional<Appeal> origin = appeals.find(caseNumber)
                     .or(() -> appeals.findByNewCase(caseNumber))
                     .map(link -> toAppeal(connection, link));
-            boolean own = isRefusal(file) && file.applicant().equals(actor.personId());
+            boolean own = file.applicant().equals(actor.personId());
             Optional<Instant> appealBy = own
+                            && isRefusal(file)
                             && !isAppealed(connection, caseNumber)
                             && engine.models().findAppealProcess().isPresent()
                     ? Optional.of(endOfPeriod(file, engine.cases().auditTrail(actor, caseNumber)))
@@ -71,7 +72,9 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
             boolean reopened = against.filter(appeal -> appeal.status() == Status.GRANTED)
                     .flatMap(Appeal::newCase)
                     .isPresent();
-            return new Overview(file.applicant().equals(actor.personId()), appealBy, own && !reopened, against, origin);
+            boolean canApplyAgain =
+                    own && (isRefusal(file) && !reopened || isApplication(file) && file.status() == Status.WITHDRAWN);
+            return new Overview(own, appealBy, canApplyAgain, against, origin);
         });
     }
 
@@ -104,10 +107,15 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                 awaits);
     }
 
-    /** A new case would repeat what a partial grant has given. The decision on an appeal can only be taken to court. */
+    /** A partial grant does not count, because a new case would repeat what it has given. */
     private boolean isRefusal(CaseEntity file) {
+        return file.status() == Status.REFUSED && isApplication(file);
+    }
+
+    /** An appeal does not count, because the decision on it can only be taken to court. */
+    private boolean isApplication(CaseEntity file) {
         ProcessMetadata process = engine.models().process(file.definitionId());
-        return file.status() == Status.REFUSED && process.startForm().isPresent() && !process.reviewsAppeals();
+        return process.startForm().isPresent() && !process.reviewsAppeals();
     }
 
     private static boolean isAppealed(Connection connection, String number) {

@@ -24,7 +24,7 @@ import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.node.Engine;
 
-/** Offers to appeal or to apply again after an adverse decision, and links the cases that an appeal connects. */
+/** Offers to appeal or to apply again after a refusal or withdrawal, and links the cases that an appeal connects. */
 public class AppealPanel extends Div implements ConsoleModule.CasePanel {
 
     private static final int MAX_GROUNDS = 2000;

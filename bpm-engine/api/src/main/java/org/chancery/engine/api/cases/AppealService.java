@@ -74,6 +74,7 @@ public interface AppealService {
     /**
      * @param ownCase whether the user is the applicant
      * @param appealBy the end of the period, if the user can appeal now
+     * @param canApplyAgain whether it is the user's, and was refused or withdrawn
      * @param against the latest appeal against this case
      * @param origin the appeal that this case is, or that it follows
      */
