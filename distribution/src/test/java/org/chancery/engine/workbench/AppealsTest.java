@@ -20,8 +20,10 @@ import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.cases.AppealService.Appeal;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.document.DocumentService.Document;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.scenario.ScenarioEnvironment;
@@ -201,6 +203,35 @@ class AppealsTest {
         assertThat(values(COLLEAGUE, appeal)).contains("As reviewed.").doesNotContain("The lease is valid.");
         engine.cases().withdraw(APPLICANT, newCase); // the witness must know whose case it is
         assertHidden(COLLEAGUE, appeal);
+    }
+
+    @Test
+    void reviewerReadsTheMessagesAndTheNewCaseHasTheCorrectedAnswers() {
+        original = apply(ANSWERS);
+        StandardActionService actions = engine.service(StandardActionService.class);
+        String task = engine.tasks().inbox(DECIDER, original).getFirst().id();
+        engine.tasks().claim(DECIDER, task);
+        actions.askApplicant(DECIDER, task, "Is the address right?");
+        String request = actions.correspondence(APPLICANT, original)
+                .requests()
+                .getFirst()
+                .id();
+        actions.answerWithCorrections(APPLICANT, original, request, "A typo.", Map.of("home", "7 Poplar Road"));
+        engine.tasks().complete(DECIDER, task, Map.of());
+        lodge();
+        assertThat(appeals.overview(APPLICANT, original).canApplyAgain()).isFalse();
+        assertThat(actions.correspondence(REVIEWER, original).messages())
+                .extracting(DocumentService.Comment::text)
+                .contains("A typo.");
+
+        rule("uphold");
+
+        String newCase = appeal().newCase().orElseThrow();
+        assertThat(values(APPLICANT, newCase)).contains("7 Poplar Road");
+        assertThat(engine.service(NotificationService.class).list(APPLICANT, 20))
+                .filteredOn(notification -> notification.caseNumber().equals(newCase))
+                .extracting(NotificationService.CaseNotification::kind)
+                .containsExactly(NotificationService.Kind.REOPENED);
     }
 
     @Test

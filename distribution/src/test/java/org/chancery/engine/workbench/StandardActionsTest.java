@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.document.DocumentService.Comment;
@@ -50,7 +51,11 @@ class StandardActionsTest {
                 <camunda:property name="office" value="amr"/>
                 <camunda:property name="pauseReasons" value="SUPPLEMENT=5"/>
                </camunda:properties></extensionElements></serviceTask>
-              <sequenceFlow id="f2" sourceRef="start" targetRef="check"/>
+              <sequenceFlow id="f2" sourceRef="start" targetRef="screen"/>
+              <exclusiveGateway id="screen" default="allowed"/>
+              <sequenceFlow id="banned" sourceRef="screen" targetRef="done">
+               <conditionExpression>${trade == 'fireworks'}</conditionExpression></sequenceFlow>
+              <sequenceFlow id="allowed" sourceRef="screen" targetRef="check"/>
               <userTask id="check" camunda:candidateGroups="amr" camunda:formRef="check"
                 camunda:formRefBinding="deployment"/>
               <sequenceFlow id="f3" sourceRef="check" targetRef="approve"/>
@@ -85,7 +90,10 @@ class StandardActionsTest {
             "permit_zh_CN.properties",
             "title=许可",
             "apply.form",
-            PackSandbox.form("apply", "plan"),
+            """
+            {"id":"apply","components":[{"type":"textfield","key":"plan","properties":{"privacy":"public"}},
+             {"type":"textfield","key":"street","label":"Street","validate":{"maxLength":20}},
+             {"type":"textfield","key":"trade","label":"Trade"}]}""",
             "check.form",
             PackSandbox.form("check", "note"),
             "approve.form",
@@ -198,6 +206,60 @@ class StandardActionsTest {
         assertRefused("document.not-shown", () -> engine.documents().content(LI, number, earlier));
         assertRefused("document.not-shown", () -> engine.documents().content(LI, number, unrelated));
         complete(LI);
+    }
+
+    private void correct(String field, String value) {
+        actions.answerWithCorrections(APPLICANT, number, requestTo(APPLICANT).id(), "Corrected", Map.of(field, value));
+    }
+
+    @Test
+    void applicantCorrectsOnlyAnswersThatNoRuleHasRead() {
+        String task = claim(LI);
+        actions.askApplicant(LI, task, "Is the street right?");
+        assertThat(actions.correspondence(APPLICANT, number).correctable())
+                .extracting(StandardActionService.CorrectableAnswer::field)
+                .containsExactly("street");
+        assertRefused("task.answer-final", () -> correct("trade", "fireworks"));
+        assertRefused("task.answer-final", () -> correct("plan", "Another"));
+        assertThatThrownBy(() -> correct("street", "x".repeat(21))).isInstanceOf(EngineException.InvalidInput.class);
+
+        correct("street", "18 Poplar Road");
+
+        assertThat(engine.cases().view(APPLICANT, number).fields())
+                .extracting(CaseService.Field::value)
+                .contains(Optional.of("18 Poplar Road"));
+        assertThat(actions.options(LI, task).requests().getFirst().corrected())
+                .containsExactly(Map.of("en", "Street", "zh-CN", "Street"));
+        complete(LI);
+    }
+
+    @Test
+    void nothingIsCorrectedOnceAColleagueOrAnEarlierTaskHasReliedOnIt() {
+        String check = claim(LI);
+        actions.askColleague(LI, check, WANG, false, "Any thoughts?");
+        assertRefused(
+                "task.answer-final",
+                () -> actions.answerWithCorrections(
+                        WANG, number, requestTo(WANG).id(), "Mine", Map.of("street", "Elsewhere")));
+        actions.askApplicant(LI, check, "Send the lease.");
+        assertRefused("task.answer-final", () -> correct("street", "Elsewhere"));
+        actions.withdrawRequest(LI, check, requestTo(APPLICANT).id());
+        complete(LI);
+
+        actions.askApplicant(WANG, claim(WANG), "Send the plan.");
+
+        assertThat(actions.correspondence(APPLICANT, number).correctable()).isEmpty();
+        assertRefused("task.answer-final", () -> correct("street", "Elsewhere"));
+    }
+
+    @Test
+    void witnessCatchesACorrectionAfterATaskHasReliedOnTheAnswers() {
+        complete(LI);
+        actions.askApplicant(WANG, claim(WANG), "Send the plan.");
+        actions.answer(APPLICANT, number, requestTo(APPLICANT).id(), State.ANSWERED, "Here it is.");
+
+        assertThat(deviationsIf("request-closed", "\"result\"", "\"corrected\":[\"street\"],\"result\""))
+                .containsExactly("action-invalid");
     }
 
     @Test

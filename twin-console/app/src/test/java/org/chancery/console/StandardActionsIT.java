@@ -9,7 +9,10 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
+import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -25,6 +28,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class StandardActionsIT {
+    private static final String STALL = """
+            <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+              xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+             <process id="stall" name="Stall" isExecutable="true">
+              <startEvent id="applied" camunda:formRef="stall" camunda:formRefBinding="deployment"/>
+              <sequenceFlow id="f1" sourceRef="applied" targetRef="check"/>
+              <userTask id="check" name="Check" camunda:candidateGroups="amr" camunda:formRef="stall-check"
+                camunda:formRefBinding="deployment"/>
+              <sequenceFlow id="f2" sourceRef="check" targetRef="done"/>
+              <endEvent id="done"/>
+             </process>
+            </definitions>""";
+
+    private static final String STALL_FORM = """
+            {"id": "%s", "type": "default", "components": [
+              {"type": "textfield", "key": "street", "label": "Street", "readonly": %s, "validate": {"maxLength": 20}}]}""";
+
     private static ConsoleFixture console;
     private static Engine engine;
     private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
@@ -92,13 +112,49 @@ class StandardActionsIT {
         byte[] pdf = "%PDF-1.4 lease\n%%EOF".getBytes(StandardCharsets.UTF_8);
         answer.locator("input[type=file]").setInputFiles(new FilePayload("lease.pdf", "application/pdf", pdf));
         assertThat(answer).containsText("The document was added");
-        answer.locator("textarea").fill("Here is the lease.");
+        answer.getByLabel("Your answer").fill("Here is the lease.");
         answer.locator("form button").click();
         assertThat(applicant.locator(".next-actions")).isHidden();
 
         assertThat(clerk.locator(".task-request")).containsText("Here is the lease.");
         ConsoleFixture.openTab(clerk, "documents");
         assertThat(clerk.locator(".documents a")).containsText("lease.pdf");
+    }
+
+    @Test
+    void applicantRemovesAWrongFileAndCorrectsAnAnswerThatTheClerkThenSees() {
+        ModelFiles pack = ModelFiles.of(Map.of(
+                "stall.bpmn", STALL,
+                "stall.form", STALL_FORM.formatted("stall", false),
+                "stall-check.form", STALL_FORM.formatted("stall-check", true)));
+        engine.models().deploy(DemoAccounts.user("analyst").actor(), "stall", pack.resources());
+        String number = engine.cases()
+                .start(DemoAccounts.user("founder").actor(), "stall", Map.of("street", "81 Poplar Road"), "stall");
+        Page clerk = openTask(number, "en");
+        Locator request = expand(clerk, "request");
+        request.locator("textarea").fill("81?");
+        request.locator("button").click();
+        assertThat(clerk.locator(".task-summary")).containsText("81 Poplar Road");
+
+        Page applicant = console.openAs("founder", "zh-CN", ColorScheme.LIGHT, 390, 800);
+        applicant.navigate("case/" + number);
+        Locator answer = applicant.locator(".request-answer");
+        byte[] pdf = "%PDF-1.4 wrong\n%%EOF".getBytes(StandardCharsets.UTF_8);
+        answer.locator("input[type=file]").setInputFiles(new FilePayload("wrong.pdf", "application/pdf", pdf));
+        assertThat(answer.locator(".answer-files")).containsText("wrong.pdf");
+        answer.getByLabel("Street").fill("x".repeat(21));
+        answer.getByLabel("答复内容").fill("18.");
+        answer.locator("form button").click();
+        assertThat(answer.locator(".field-error")).containsText("20");
+        screens.check(applicant, "request-correction", "zh-CN");
+        answer.locator(".answer-files button").click();
+        assertThat(answer.locator(".answer-files p")).hasCount(0);
+        answer.getByLabel("Street").fill("18 Poplar Road");
+        answer.locator("form button").click();
+
+        assertThat(clerk.locator(".task-request")).containsText("The applicant has corrected these answers");
+        assertThat(clerk.locator(".task-summary")).containsText("18 Poplar Road");
+        screens.check(clerk, "request-corrected", "en");
     }
 
     @Test

@@ -1,5 +1,5 @@
 // Removes the separators from an amount such as 500,000 and a mobile number such as 139 0991 2345, when the user
-// leaves a field. The form checks its patterns in the browser, before the server could do the same.
+// leaves a field. The engine checks values as they are sent, so the user sees what will be stored.
 (() => {
   const GROUPED = /^(-?[1-9]\d{0,2}(,\d{3})+(\.\d+)?|1\d{2}([ -]\d{4}){2})$/;
   document.addEventListener('change', ({ target }) => {

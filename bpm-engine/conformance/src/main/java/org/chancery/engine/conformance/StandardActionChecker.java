@@ -42,6 +42,8 @@ final class StandardActionChecker {
 
     private final Set<String> completed = new HashSet<>();
 
+    private boolean hasCompletedUserTask;
+
     StandardActionChecker(ReplayedCaseState state, FindingCollector findings) {
         this.state = state;
         this.findings = findings;
@@ -90,7 +92,8 @@ final class StandardActionChecker {
                 && (request.kind().equals(APPROVAL)
                                 ? Set.of(WITHDRAWN, "APPROVED", "REJECTED")
                                 : Set.of(WITHDRAWN, "ANSWERED"))
-                        .contains(result);
+                        .contains(result)
+                && (!step.members().containsKey("corrected") || result.equals("ANSWERED") && allowsCorrections());
         if (valid) {
             requests.put(
                     step.text("request"),
@@ -100,9 +103,16 @@ final class StandardActionChecker {
         }
     }
 
+    /** The applicant may correct their form only while nobody has completed a task or has been consulted. */
+    private boolean allowsCorrections() {
+        return !hasCompletedUserTask
+                && requests.values().stream().allMatch(any -> any.kind().equals(APPLICANT));
+    }
+
     /** Checks that a completed task has waited for the applicant, and has its further approval from another person. */
     void checkCompletion(RecordStep step, ReplayedActivity activity) {
         completed.add(nameOf(activity.scope, activity.node));
+        hasCompletedUserTask |= activity.node.is(Kind.USER);
         boolean unapproved = requestsOf(activity)
                 .filter(request ->
                         request.kind().equals(APPROVAL) && !request.result().equals(WITHDRAWN))

@@ -69,11 +69,12 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                     ? Optional.of(endOfPeriod(file, engine.cases().auditTrail(actor, caseNumber)))
                             .filter(engine.clock().instant()::isBefore)
                     : Optional.empty();
-            boolean reopened = against.filter(appeal -> appeal.status() == Status.GRANTED)
-                    .flatMap(Appeal::newCase)
+            boolean continues = against.filter(appeal -> appeal.status() == Status.OPEN
+                            || appeal.status() == Status.GRANTED
+                                    && appeal.newCase().isPresent())
                     .isPresent();
             boolean canApplyAgain =
-                    own && (isRefusal(file) && !reopened || isApplication(file) && file.status() == Status.WITHDRAWN);
+                    own && (isRefusal(file) && !continues || isApplication(file) && file.status() == Status.WITHDRAWN);
             return new Overview(own, appealBy, canApplyAgain, against, origin);
         });
     }

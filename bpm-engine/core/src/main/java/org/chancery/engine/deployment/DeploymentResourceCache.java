@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.chancery.engine.model.ControlTermScanner;
 import org.chancery.engine.model.ModelFile;
 import org.chancery.engine.model.ProcessMetadataParser;
 import org.chancery.engine.model.TextResourceParser;
+import org.chancery.engine.model.graph.BpmnScope;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.model.ProcessMetadata;
@@ -69,14 +71,24 @@ public final class DeploymentResourceCache {
 
     /** Returns a superset of the variables that control the steps of a definition. */
     public Set<String> controlTerms(String definitionId) {
-        return getOrLoad(controlTerms, definitionId, id -> {
-            ProcessDefinition definition = repository.getProcessDefinition(id);
+        return scanTerms(definitionId, "", ControlTermScanner::scan);
+    }
+
+    /** Returns a superset of the variables and fields on which a case has relied once it has reached a step. */
+    public Set<String> stepTerms(String definitionId, String stepId) {
+        return scanTerms(
+                definitionId, stepId, (process, decisions) -> ControlTermScanner.scanStep(process, stepId, decisions));
+    }
+
+    private Set<String> scanTerms(
+            String definitionId, String stepId, BiFunction<BpmnScope, Stream<ModelFile>, Set<String>> scanner) {
+        return getOrLoad(controlTerms, definitionId + "/" + stepId, key -> {
+            ProcessDefinition definition = repository.getProcessDefinition(definitionId);
             Stream<ModelFile> decisions = files(definition.getDeploymentId()).keySet().stream()
                     .filter(name -> name.endsWith(".dmn"))
                     .map(name -> parseModel(definition, name));
             ModelFile file = parseModel(definition, definition.getResourceName());
-            return ControlTermScanner.scan(
-                    file.graph().process(definition.getKey()).orElseThrow(), decisions);
+            return scanner.apply(file.graph().process(definition.getKey()).orElseThrow(), decisions);
         });
     }
 

@@ -59,6 +59,7 @@ record CommentStore(DocumentContext context, WriteRateLimiter rateLimiter) {
                         viewer.caseNumber())
                 .stream()
                 .filter(message -> viewer.isApplicant()
+                        || viewer.reviewer()
                         || viewer.staff()
                                 && List.of("", viewer.actor().organisation()).contains(message.organisation()))
                 .map(message -> forViewer(message, viewer))

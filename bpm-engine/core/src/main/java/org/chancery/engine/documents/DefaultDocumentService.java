@@ -16,6 +16,7 @@ import org.chancery.engine.deployment.DefaultModelService;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.sql.TransactionRunner;
 import org.chancery.engine.task.DefaultUserTaskService;
@@ -29,6 +30,7 @@ public final class DefaultDocumentService implements DocumentService {
     private final TransactionRunner transactions;
     private final DisclosureGate disclosures;
     private final DocumentContext context;
+    private final CaseHistoryService history;
     private final TaskDraftStore drafts;
     private final CaseDocumentStore documents;
     private final CommentStore comments;
@@ -48,6 +50,7 @@ public final class DefaultDocumentService implements DocumentService {
             DisclosureGate disclosures) {
         this.disclosures = disclosures;
         this.transactions = transactions;
+        this.history = history;
         this.context = new DocumentContext(transactions, rights, keys, models, config.clock());
         DocumentPolicy rules = config.documents();
         WriteRateLimiter draftLimiter =
@@ -74,8 +77,9 @@ public final class DefaultDocumentService implements DocumentService {
 
     /** Returns a service for the standard actions, whose texts count against the same quota as comments. */
     public DefaultStandardActionService standardActions(
-            DefaultUserTaskService tasks, Optional<BusinessCalendar> calendar) {
-        return new DefaultStandardActionService(context, comments, tasks, calendar);
+            DefaultUserTaskService tasks, FormInputValidator input, Optional<BusinessCalendar> calendar) {
+        return new DefaultStandardActionService(
+                context, comments, new AnswerCorrector(context, input, history), tasks, calendar);
     }
 
     /** Copies the applicant's documents into another of their cases, as far as it accepts them. Safe to repeat. */

@@ -51,16 +51,19 @@ public final class DefaultStandardActionService implements StandardActionService
 
     private final DocumentContext context;
     private final CommentStore comments;
+    private final AnswerCorrector corrector;
     private final DefaultUserTaskService tasks;
     private final Optional<BusinessCalendar> calendar;
 
     DefaultStandardActionService(
             DocumentContext context,
             CommentStore comments,
+            AnswerCorrector corrector,
             DefaultUserTaskService tasks,
             Optional<BusinessCalendar> calendar) {
         this.context = context;
         this.comments = comments;
+        this.corrector = corrector;
         this.tasks = tasks;
         this.calendar = calendar;
     }
@@ -228,7 +231,8 @@ public final class DefaultStandardActionService implements StandardActionService
                                 now(),
                                 due,
                                 Optional.empty(),
-                                Optional.empty()));
+                                Optional.empty(),
+                                List.of()));
     }
 
     @Override
@@ -258,12 +262,28 @@ public final class DefaultStandardActionService implements StandardActionService
             CaseViewer viewer = context.lockCase(connection, actor, requireCaseNumber(connection, task));
             require(viewer.staff() && isAssignee(actor, task), "task.action-unavailable");
             TaskRequest request = requireOpen(new TaskRequestRepository(connection).findByTask(taskId), requestId);
-            close(connection, viewer.file(), request, State.WITHDRAWN, Optional.empty());
+            close(connection, viewer.file(), request, State.WITHDRAWN, Optional.empty(), List.of());
         });
     }
 
     @Override
     public void answer(Actor actor, String caseNumber, String requestId, State result, String text) {
+        answer(actor, caseNumber, requestId, result, text, Map.of());
+    }
+
+    @Override
+    public void answerWithCorrections(
+            Actor actor, String caseNumber, String requestId, String text, Map<String, String> corrections) {
+        answer(actor, caseNumber, requestId, State.ANSWERED, text, corrections);
+    }
+
+    private void answer(
+            Actor actor,
+            String caseNumber,
+            String requestId,
+            State result,
+            String text,
+            Map<String, String> corrections) {
         write(actor, caseNumber, text, (connection, encrypted) -> {
             CaseViewer author = context.lockCase(connection, actor, caseNumber);
             TaskRequest request = requireOpen(findRequestsTo(connection, author), requestId);
@@ -278,16 +298,38 @@ public final class DefaultStandardActionService implements StandardActionService
             } else {
                 comments.insert(connection, author, encrypted, actor.organisation(), Set.of(asker.personId()));
             }
-            close(connection, author.file(), request, result, Optional.of(encrypted.id()));
+            List<String> corrected = corrections.keySet().stream().sorted().toList();
+            if (!corrected.isEmpty()) {
+                require(allowsCorrections(connection, request), "task.answer-final");
+                corrector.correct(connection, author, corrections);
+                new TaskRequestRepository(connection).setCorrected(caseNumber, requestId, corrected);
+            }
+            close(connection, author.file(), request, result, Optional.of(encrypted.id()), corrected);
         });
     }
 
+    /** A colleague who was asked may have relied on the answers. */
+    private static boolean allowsCorrections(Connection connection, TaskRequest request) {
+        return new TaskRequestRepository(connection)
+                .findByTask(request.taskId()).stream().allMatch(any -> any.kind() == Kind.APPLICANT);
+    }
+
     private void close(
-            Connection connection, CaseEntity file, TaskRequest request, State result, Optional<String> answerId) {
+            Connection connection,
+            CaseEntity file,
+            TaskRequest request,
+            State result,
+            Optional<String> answerId,
+            List<String> corrected) {
         TaskEntity task = Context.getCommandContext().getTaskManager().findTaskById(request.taskId());
         touch(task);
         new TaskRequestRepository(connection).close(file.number(), request.id(), result, now(), answerId);
-        record(connection, task, "request-closed", request.id(), event -> event.with("result", result.name()));
+        record(
+                connection,
+                task,
+                "request-closed",
+                request.id(),
+                event -> event.with("result", result.name()).with("corrected", corrected.isEmpty() ? null : corrected));
         if (request.kind() == Kind.APPLICANT) {
             clockOf(connection, file).resumeAfterAnswer(calendar);
             announceChange(file);
@@ -313,12 +355,15 @@ public final class DefaultStandardActionService implements StandardActionService
     public Correspondence correspondence(Actor actor, String caseNumber) {
         return context.transactions().run(connection -> {
             CaseViewer viewer = context.requireViewer(connection, actor, caseNumber);
+            List<TaskRequest> requests = findRequestsTo(connection, viewer);
+            boolean correctable = requests.stream().anyMatch(request -> allowsCorrections(connection, request));
             return new Correspondence(
-                    findRequestsTo(connection, viewer).stream()
+                    requests.stream()
                             .map(request -> toRequest(connection, viewer, request))
                             .toList(),
                     comments.listShared(connection, viewer),
-                    canSendMessage(connection, viewer));
+                    canSendMessage(connection, viewer),
+                    correctable ? corrector.findCorrectable(connection, viewer) : List.of());
         });
     }
 
@@ -389,7 +434,8 @@ public final class DefaultStandardActionService implements StandardActionService
                 request.to(),
                 request.due(),
                 comments.get(connection, viewer, request.id()),
-                request.answerId().map(id -> comments.get(connection, viewer, id)));
+                request.answerId().map(id -> comments.get(connection, viewer, id)),
+                corrector.labels(viewer.file(), request.corrected()));
     }
 
     private static void record(

@@ -39,7 +39,7 @@ record DocumentChecklistReader(DocumentContext context, DocumentAccessPolicy acc
                         .contains(item.getKey().key()))
                 .map(item -> new ChecklistItem(
                         item.getKey().key(),
-                        labels(viewer, item.getKey()),
+                        context.labels(viewer.file(), item.getKey()),
                         item.getValue(),
                         viewer.isApplicant(),
                         attachedFor(item.getKey(), rows, documents)))
@@ -95,14 +95,5 @@ record DocumentChecklistReader(DocumentContext context, DocumentAccessPolicy acc
         return documents.stream()
                 .filter(document -> ids.contains(document.id()))
                 .toList();
-    }
-
-    private Map<String, String> labels(CaseViewer viewer, FormField field) {
-        Map<String, String> labels = new HashMap<>();
-        for (String language : List.of("zh-CN", "en")) {
-            Map<String, String> texts = context.models().texts(viewer.file().definitionId(), language);
-            labels.put(language, texts.getOrDefault("field." + field.key(), field.label()));
-        }
-        return labels;
     }
 }

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
@@ -19,6 +21,7 @@ import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
+import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -60,6 +63,15 @@ record DocumentContext(
     CaseViewer lockCase(Connection connection, Actor actor, String number) {
         new CaseRepository(connection).lock(number);
         return requireViewer(connection, actor, number);
+    }
+
+    /** Returns the label of a field in the case's forms, by language tag. */
+    Map<String, String> labels(CaseEntity file, FormField field) {
+        return Stream.of("zh-CN", "en")
+                .collect(Collectors.toMap(
+                        language -> language,
+                        language -> models.texts(file.definitionId(), language)
+                                .getOrDefault("field." + field.key(), field.label())));
     }
 
     DataSubjectResolver parties(Connection connection, CaseViewer viewer) {

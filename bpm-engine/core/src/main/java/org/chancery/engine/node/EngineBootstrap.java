@@ -481,7 +481,9 @@ public final class EngineBootstrap {
         c.services().register(InboxService.class, inboxes, CrossShardInboxService.class);
         c.services().register(DocumentService.class, documents, CrossShardDocumentService.class);
         c.services()
-                .register(StandardActionService.class, documents.standardActions(c.tasks(), config.businessCalendar()));
+                .register(
+                        StandardActionService.class,
+                        documents.standardActions(c.tasks(), input, config.businessCalendar()));
         var applicationDrafts = documents.applicationDrafts();
         c.services().register(ApplicationDraftService.class, applicationDrafts);
         c.leaderTasks().add(applicationDrafts::eraseExpired);

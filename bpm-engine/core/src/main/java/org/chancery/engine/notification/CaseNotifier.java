@@ -16,6 +16,7 @@ import org.chancery.engine.nextaction.NextActionReader;
 import org.chancery.engine.notification.NotificationRepository.ClockState;
 import org.chancery.engine.notification.NotificationRepository.NotifiedState;
 import org.chancery.engine.notification.NotificationRepository.ToldAction;
+import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
@@ -95,7 +96,10 @@ final class CaseNotifier {
                     });
         }
         if (submitted && last.number() == 0) {
-            return Optional.of(Kind.RECEIVED);
+            boolean reopened = new AppealRepository(connection)
+                    .findByNewCase(file.number())
+                    .isPresent();
+            return Optional.of(reopened ? Kind.REOPENED : Kind.RECEIVED);
         }
         if (file.status() == Status.SUPPLEMENT_ASKED || !actions.isEmpty()) {
             return Optional.empty(); // clock changes are reported once the case is back with the office

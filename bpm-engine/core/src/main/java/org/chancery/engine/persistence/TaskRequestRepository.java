@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.engine.api.task.StandardActionService.Kind;
 import org.chancery.engine.api.task.StandardActionService.State;
 import org.chancery.engine.spi.sql.Jdbc;
@@ -16,6 +17,7 @@ public record TaskRequestRepository(Connection connection) {
     /**
      * @param id also the id of the comment with its text
      * @param stored never {@link State#EXPIRED}, which follows from the date
+     * @param corrected the keys of the form fields that the answer has changed
      */
     public record TaskRequest(
             String id,
@@ -27,7 +29,8 @@ public record TaskRequestRepository(Connection connection) {
             Instant at,
             Optional<Instant> due,
             Optional<Instant> closedAt,
-            Optional<String> answerId) {
+            Optional<String> answerId,
+            List<String> corrected) {
 
         public State state(Instant now) {
             return stored == State.OPEN && due.filter(now::isAfter).isPresent() ? State.EXPIRED : stored;
@@ -84,6 +87,11 @@ public record TaskRequestRepository(Connection connection) {
                 id);
     }
 
+    public void setCorrected(String caseNumber, String id, List<String> fields) {
+        String sql = "update CH_TASK_REQUEST set CORRECTED_ = ? where CASE_NUMBER_ = ? and ID_ = ?";
+        Jdbc.update(connection, sql, String.join(" ", fields), caseNumber, id);
+    }
+
     private static TaskRequest mapRow(ResultSet row) throws SQLException {
         return new TaskRequest(
                 row.getString("ID_"),
@@ -95,6 +103,9 @@ public record TaskRequestRepository(Connection connection) {
                 Jdbc.instant(row, "AT_").orElseThrow(),
                 Jdbc.instant(row, "DUE_AT_"),
                 Jdbc.instant(row, "CLOSED_AT_"),
-                Optional.ofNullable(row.getString("ANSWER_ID_")));
+                Optional.ofNullable(row.getString("ANSWER_ID_")),
+                Stream.ofNullable(row.getString("CORRECTED_"))
+                        .flatMap(keys -> Stream.of(keys.split(" ")))
+                        .toList());
     }
 }

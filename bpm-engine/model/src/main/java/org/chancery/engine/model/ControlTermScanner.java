@@ -1,5 +1,6 @@
 package org.chancery.engine.model;
 
+import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -41,6 +42,8 @@ public final class ControlTermScanner {
             "source",
             "sourceExpression");
 
+    private static final Set<String> LABEL_ATTRIBUTES = Set.of("id", "name", "sourceRef", "targetRef");
+
     private ControlTermScanner() {}
 
     /**
@@ -50,12 +53,47 @@ public final class ControlTermScanner {
      * @param decisions the DMN files of its deployment
      */
     public static Set<String> scan(BpmnScope process, Stream<ModelFile> decisions) {
-        Stream<String> cells = decisions
+        return words(Stream.concat(
+                BpmnDom.walk(process.element()).flatMap(ControlTermScanner::controlTerms), cells(decisions)));
+    }
+
+    /**
+     * Returns a superset of the variables and fields on which a case has relied once it has reached a step: all words in
+     * the step, its flows, its boundary events and its decisions, and in what applies to the whole process.
+     *
+     * @param decisions the DMN files of its deployment
+     */
+    public static Set<String> scanStep(BpmnScope process, String stepId, Stream<ModelFile> decisions) {
+        List<Element> elements = BpmnDom.walk(process.element()).toList();
+        List<Element> parts = elements.stream()
+                .filter(element -> element.getLocalName().equals("condition")
+                        || Stream.of("id", "sourceRef", "attachedToRef")
+                                .anyMatch(name -> element.getAttribute(name).equals(stepId)))
+                .flatMap(BpmnDom::walk)
+                .toList();
+        boolean decides = parts.stream().anyMatch(part -> BpmnDom.is(part, "businessRuleTask"));
+        return words(Stream.of(
+                        parts.stream().map(BpmnDom::ownText),
+                        parts.stream()
+                                .flatMap(BpmnDom::attributes)
+                                .filter(attribute -> !LABEL_ATTRIBUTES.contains(attribute.getLocalName()))
+                                .map(Node::getNodeValue),
+                        BpmnDom.extensions(process.element(), "properties")
+                                .flatMap(BpmnDom::children)
+                                .flatMap(ControlTermScanner::controlTerms),
+                        decides ? cells(decisions) : Stream.<String>empty())
+                .flatMap(texts -> texts));
+    }
+
+    private static Stream<String> cells(Stream<ModelFile> decisions) {
+        return decisions
                 .flatMap(decision -> BpmnDom.walk(decision.root()))
                 .filter(element -> "text".equals(element.getLocalName()))
                 .map(Element::getTextContent);
-        return Stream.concat(BpmnDom.walk(process.element()).flatMap(ControlTermScanner::controlTerms), cells)
-                .flatMap(text -> WORD.matcher(text).results().map(MatchResult::group))
+    }
+
+    private static Set<String> words(Stream<String> texts) {
+        return texts.flatMap(text -> WORD.matcher(text).results().map(MatchResult::group))
                 .collect(Collectors.toSet());
     }
 

@@ -437,7 +437,9 @@ final class DataFlowBuilder {
                     .forEach(name -> read(
                             site(task, name),
                             ExpressionSignature.variable(name),
-                            template.optionalInputs().contains(name) ? Input.ANY : Input.required(StaticType.ANY),
+                            template.optionalInputs().contains(name)
+                                    ? Input.ANY
+                                    : Input.required(template.inputType(name)),
                             variables,
                             ready,
                             !analysis.mayBePersonal.test(template, name)));

@@ -122,6 +122,9 @@ record MissingTextRule(ModelFiles pack, Map<String, FieldValidator> fieldChecks)
         task.effects().statuses().stream()
                 .filter(status -> !IN_PROGRESS.contains(status))
                 .forEach(status -> keys.add("outcome." + status));
+        if (task.collectsPayment()) {
+            keys.add("guide.fee");
+        }
         task.results().stream()
                 .filter(result -> fields.stream().noneMatch(field -> field.key().equals(result)))
                 .forEach(result -> keys.add("field." + result));

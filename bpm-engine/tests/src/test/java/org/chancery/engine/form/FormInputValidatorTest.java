@@ -58,21 +58,6 @@ class FormInputValidatorTest {
             "even", value -> value.length() % 2 == 0 ? Optional.empty() : Optional.of("citizen-id.check-digit")));
 
     @Test
-    void separatorsAreRemovedOnlyWhereTheyWouldBeRejected() throws FormSchema.MalformedException {
-        FormSchema form = FormSchema.parse("""
-                {"id":"f","components":[{"type":"number","key":"amount"},{"type":"textfield","key":"note"},
-                  {"type":"textfield","key":"phone","validate":{"pattern":"^1[0-9]{10}$"}}]}""");
-
-        assertThat(input.validate(form, Map.of("amount", "500,000", "phone", "139 0991 2345", "note", "500,000")))
-                .containsEntry("phone", "13909912345")
-                .containsEntry("note", "500,000")
-                .hasEntrySatisfying(
-                        "amount",
-                        amount -> assertThat(CaseValues.toText(amount)).isEqualTo("500000"));
-        assertThatThrownBy(() -> input.validate(form, Map.of("amount", "1,5"))).hasMessageContaining("field.number");
-    }
-
-    @Test
     void valuesComeBackTypedAndInFormOrder() throws Exception {
         Map<String, Object> values = input.validate(
                 FormSchema.parse(FORM),

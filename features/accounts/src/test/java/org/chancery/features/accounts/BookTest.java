@@ -266,6 +266,13 @@ class BookTest {
         }
     }
 
+    @Test
+    void amountThatIsATextIsRefusedAtDeployment() {
+        String process = CashPack.uncaught("textFee", CashPack.COLLECT.replace("=sum", "=unit"));
+
+        assertThat(deploy(CashPack.withProcesses(process))).contains("data.type");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "maxDebit, maxDebt, book.rule",

@@ -3,6 +3,8 @@ package org.chancery.console.delivery;
 import java.util.Optional;
 import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.notification.NotificationChannel;
+import org.chancery.engine.api.notification.NotificationService;
+import org.chancery.engine.api.notification.NotificationService.CaseNotification;
 import org.chancery.engine.api.notification.NotificationService.Contact;
 
 /**
@@ -32,6 +34,12 @@ public interface MessageComposer {
     /** Returns empty if the channel does not carry security notices. */
     default Optional<Message> securityNotice(SecurityNotice notice, String console) {
         return Optional.empty();
+    }
+
+    /** Returns the URL of the page that a notification is about, or empty if the console's URL is not known. */
+    static Optional<String> link(String console, CaseNotification notification) {
+        String tab = notification.kind() == NotificationService.Kind.MESSAGE ? "?tab=messages" : "";
+        return link(console, "case/" + notification.caseNumber() + tab);
     }
 
     /** Returns the URL of a console page, or empty if the console's URL is not known. */

@@ -4,6 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
@@ -61,9 +62,12 @@ class CaseOutcomePanel extends Section {
         if (adverse) {
             addAdvice("appeal", pack);
         }
-        // An automatic step can also refuse after a clerk has approved.
-        if (adverse || automatic && status == Status.GRANTED) {
+        if (automatic && (adverse || status == Status.GRANTED)) {
             addAdvice("humanReview", pack);
+        } else if (adverse) { // an automatic step can also refuse after a clerk has approved
+            details.add(Widgets.styled(
+                    new NativeDetails(getTranslation("case.humanReview"), adviceText("humanReview", pack)),
+                    "advice-humanReview"));
         }
     }
 
@@ -90,9 +94,10 @@ class CaseOutcomePanel extends Section {
     }
 
     private void addAdvice(String key, Map<String, String> pack) {
-        details.add(Widgets.box(
-                "advice-" + key,
-                new H3(getTranslation("case." + key)),
-                new Paragraph(pack.getOrDefault(key, getTranslation("case." + key + ".text")))));
+        details.add(Widgets.box("advice-" + key, new H3(getTranslation("case." + key)), adviceText(key, pack)));
+    }
+
+    private Paragraph adviceText(String key, Map<String, String> pack) {
+        return new Paragraph(pack.getOrDefault(key, getTranslation("case." + key + ".text")));
     }
 }

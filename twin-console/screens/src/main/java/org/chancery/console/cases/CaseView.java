@@ -165,10 +165,14 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         historyBanner.removeAll();
         shown = null; // force a redraw, even if the URL is unchanged
         refresh();
-        createTabs(event.getLocation()
+        String tab = event.getLocation()
                 .getQueryParameters()
                 .getSingleParameter(TabPanel.PARAMETER)
-                .orElse(""));
+                .orElse("");
+        createTabs(tab);
+        if (tab.equals("messages")) { // a notification leads here
+            tabArea.getElement().executeJs("requestAnimationFrame(() => this.scrollIntoView())");
+        }
         if (at != NOW) {
             // the link that leads here is far down the page
             historyBanner.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");

@@ -63,10 +63,15 @@ public final class DocumentPanelFactory {
      *
      * @param stepNames returns the name of a step in the task's process
      * @param onTaskEnded shows the confirmation after the case is sent back
+     * @param onCorrected shows the task again after the applicant has changed its values
      */
     public StandardActionPanel standardActionPanel(
-            String taskId, String caseNumber, UnaryOperator<String> stepNames, Consumer<MessageBanner> onTaskEnded) {
-        return new StandardActionPanel(this, taskId, caseNumber, stepNames, onTaskEnded);
+            String taskId,
+            String caseNumber,
+            UnaryOperator<String> stepNames,
+            Consumer<MessageBanner> onTaskEnded,
+            Runnable onCorrected) {
+        return new StandardActionPanel(this, taskId, caseNumber, stepNames, onTaskEnded, onCorrected);
     }
 
     /** Creates the panel in which the user answers the requests that a case has for them. */

@@ -83,6 +83,7 @@ class DocumentUploadField extends FileUploadField {
 
     /** Sends a file as soon as it is chosen. It would otherwise be lost if the user overlooks the button. */
     DocumentUploadField attachWhenChosen() {
+        getElement().setAttribute("data-at-once", true);
         getElement()
                 .executeJs(
                         "this.querySelector('input[type=file]').onchange = () => this.querySelector('button').click()");

@@ -37,6 +37,7 @@ public class StandardActionPanel extends Div {
     private final String caseNumber;
     private final transient UnaryOperator<String> stepNames;
     private final transient Consumer<MessageBanner> onTaskEnded;
+    private final transient Runnable onCorrected;
     private final FeedbackArea feedback = new FeedbackArea();
     private final Div requests = new Div();
     private final Div forms = new Div();
@@ -49,13 +50,15 @@ public class StandardActionPanel extends Div {
             String taskId,
             String caseNumber,
             UnaryOperator<String> stepNames,
-            Consumer<MessageBanner> onTaskEnded) {
+            Consumer<MessageBanner> onTaskEnded,
+            Runnable onCorrected) {
         this.context = context;
         this.service = context.standardActions();
         this.taskId = taskId;
         this.caseNumber = caseNumber;
         this.stepNames = stepNames;
         this.onTaskEnded = onTaskEnded;
+        this.onCorrected = onCorrected;
         forms.addClassName("standard-actions");
         add(feedback, requests);
         refresh();
@@ -75,6 +78,11 @@ public class StandardActionPanel extends Div {
         } catch (EngineException taskHasEnded) { // the task's own panel reports that
             return;
         }
+        if (shown != null && countCorrections(now) > countCorrections(shown)) {
+            shown = now;
+            onCorrected.run();
+            return;
+        }
         if (shown == null || !now.actions().equals(shown.actions())) {
             showForms(now);
         }
@@ -88,6 +96,12 @@ public class StandardActionPanel extends Div {
         if (now.actions().contains(StandardAction.REQUEST)) {
             proposeRequestText();
         }
+    }
+
+    private static long countCorrections(Options options) {
+        return options.requests().stream()
+                .filter(request -> !request.corrected().isEmpty())
+                .count();
     }
 
     /** Names the missing documents in the request, unless the user has written their own text. */
@@ -118,6 +132,12 @@ public class StandardActionPanel extends Div {
         section.add(context.commentList(request.answer()
                 .map(answer -> List.of(request.question(), answer))
                 .orElse(List.of(request.question()))));
+        if (!request.corrected().isEmpty()) {
+            String fields = request.corrected().stream()
+                    .map(labels -> ModelTextCache.localize(labels, getLocale()))
+                    .collect(Collectors.joining(" · "));
+            section.add(MessageBanner.note(getTranslation("request.corrected"), fields));
+        }
         if (isAssignee && request.state() == StandardActionService.State.OPEN) {
             section.add(new ActionButton(
                             getTranslation("request.withdraw"),

@@ -71,7 +71,7 @@ class TaskPanel extends Div {
         TabPanel tabs = new TabPanel(listener::onTabSelected);
         if (staff) {
             if (!task.group().isEmpty()) {
-                StandardActionPanel actions = context.standardActions(task, getLocale(), listener::onFinished);
+                StandardActionPanel actions = context.standardActions(task, getLocale(), listener);
                 about.add(actions);
                 work.add(actions.forms());
             }

@@ -3,7 +3,6 @@ package org.chancery.console.inbox;
 import com.vaadin.flow.component.Component;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.AppealPanel;
@@ -15,7 +14,6 @@ import org.chancery.console.organisation.OrganisationViewContext;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TabPanel;
@@ -80,12 +78,13 @@ public final class TaskPanelFactory {
         return documentPanels.checklistPanel(task.caseNumber());
     }
 
-    StandardActionPanel standardActions(UserTaskService.Task task, Locale locale, Consumer<MessageBanner> onTaskEnded) {
+    StandardActionPanel standardActions(UserTaskService.Task task, Locale locale, TaskPanel.Listener listener) {
         return documentPanels.standardActionPanel(
                 task.id(),
                 task.caseNumber(),
                 step -> texts.findElementName(task.definitionId(), step, locale).orElse(step),
-                onTaskEnded);
+                listener::onFinished,
+                listener::onChanged);
     }
 
     Component appealPanel(String caseNumber) {

@@ -54,7 +54,7 @@ record MailComposer(NotificationFormatter formatter) implements MessageComposer 
             paragraphs.add(modelTexts.containsKey("title") ? modelTexts.get("title") + "\r\n" + about : about);
             paragraphs.add(titles.getLast());
             paragraphs.addAll(formatter.sentences(notification, modelTexts, locale));
-            MessageComposer.link(console, "case/" + notification.caseNumber()).ifPresent(paragraphs::add);
+            MessageComposer.link(console, notification).ifPresent(paragraphs::add);
             footers.add(texts.getTranslation(envelope.to().isDefault() ? "mail.why.account" : "mail.why", locale));
         }
         paragraphs.addAll(footers);

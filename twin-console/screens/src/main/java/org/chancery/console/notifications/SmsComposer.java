@@ -44,8 +44,7 @@ record SmsComposer(NotificationFormatter formatter, int countryCode) implements 
         if (headline.codePointCount(0, headline.length()) > MAX_HEADLINE_LENGTH) {
             headline = headline.substring(0, headline.offsetByCodePoints(0, MAX_HEADLINE_LENGTH)) + "…";
         }
-        String link = MessageComposer.link(console, "case/" + notification.caseNumber())
-                .orElse(notification.caseNumber());
+        String link = MessageComposer.link(console, notification).orElse(notification.caseNumber());
         String deadline = notification
                 .action()
                 .flatMap(NextAction::due)

@@ -74,7 +74,7 @@ public interface AppealService {
     /**
      * @param ownCase whether the user is the applicant
      * @param appealBy the end of the period, if the user can appeal now
-     * @param canApplyAgain whether it is the user's, and was refused or withdrawn
+     * @param canApplyAgain whether it is the user's, was refused or withdrawn, and does not continue in an appeal or a new case
      * @param against the latest appeal against this case
      * @param origin the appeal that this case is, or that it follows
      */

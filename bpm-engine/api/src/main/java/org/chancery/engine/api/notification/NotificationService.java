@@ -119,6 +119,8 @@ public interface NotificationService {
     /** The event that caused a notification. */
     enum Kind {
         RECEIVED,
+        /** The office has opened the case after an upheld appeal. */
+        REOPENED,
         /** The case waits for its applicant. */
         ASKED,
         /** There is a new next action, or its date has moved. */

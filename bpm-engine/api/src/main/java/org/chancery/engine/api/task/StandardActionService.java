@@ -4,6 +4,7 @@ import static org.chancery.engine.api.Permission.Check.OBJECT;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
@@ -77,6 +78,21 @@ public interface StandardActionService {
     void answer(Actor actor, @RouteByCase String caseNumber, String requestId, State result, String text);
 
     /**
+     * Answers a request to the applicant, and changes answers in their application form.
+     *
+     * @param corrections new values for some of {@link Correspondence#correctable}, by field key
+     * @throws EngineException.InvalidInput if the form rejects a value; nothing is changed or sent then
+     */
+    @Permission(OBJECT)
+    @Command("standard-actions.answer-with-corrections")
+    void answerWithCorrections(
+            Actor actor,
+            @RouteByCase String caseNumber,
+            String requestId,
+            String text,
+            Map<String, String> corrections);
+
+    /**
      * Sends a message from the applicant, or from a member of staff with an open task to the applicant.
      *
      * @param office who may read the applicant's message: an organisation that has written to them, or empty for all that
@@ -108,6 +124,7 @@ public interface StandardActionService {
     /**
      * @param to the person id of whoever is asked; empty for {@link Kind#REWORK}
      * @param due by when the applicant has to answer
+     * @param corrected the labels of the fields that the answer has changed, each by language tag
      */
     record Request(
             String id,
@@ -116,7 +133,15 @@ public interface StandardActionService {
             String to,
             Optional<Instant> due,
             Comment question,
-            Optional<Comment> answer) {}
+            Optional<Comment> answer,
+            List<Map<String, String>> corrected) {}
+
+    /**
+     * A text in the application form on which no step and no person has relied yet.
+     *
+     * @param labels by language tag
+     */
+    record CorrectableAnswer(String field, Map<String, String> labels, String value) {}
 
     /**
      * @param earlierSteps the ids of the tasks to which the case can be sent back
@@ -128,6 +153,11 @@ public interface StandardActionService {
      * The applicant's copy of a message names the office, not its author.
      *
      * @param messages oldest first, including the requests to the applicant and their answers
+     * @param correctable empty unless the user is the applicant and has an open request
      */
-    record Correspondence(List<Request> requests, List<Comment> messages, boolean canSendMessage) {}
+    record Correspondence(
+            List<Request> requests,
+            List<Comment> messages,
+            boolean canSendMessage,
+            List<CorrectableAnswer> correctable) {}
 }

@@ -21,6 +21,7 @@ create table CH_TASK_REQUEST (
     DUE_AT_ bigint,
     CLOSED_AT_ bigint,
     ANSWER_ID_ varchar(64),
+    CORRECTED_ varchar(4000),
     primary key (CASE_NUMBER_, NUMBER_)
 );
 create index CH_TASK_REQUEST_TASK on CH_TASK_REQUEST (TASK_ID_);

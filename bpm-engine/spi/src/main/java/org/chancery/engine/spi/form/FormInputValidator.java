@@ -66,12 +66,6 @@ public final class FormInputValidator {
             "phone",
             Pattern.compile("(\\+|00)[1-9]\\d{4,20}"));
 
-    /** An amount with thousands separators, or a telephone number in groups. A decimal comma does not match. */
-    private static final Pattern GROUPED_DIGITS =
-            Pattern.compile("-?[1-9]\\d{0,2}(,\\d{3})+(\\.\\d+)?|\\+?\\d{2,4}([ -]\\d{3,8}){2,3}");
-
-    private static final int MAX_GROUPED_LENGTH = 64;
-
     private final Map<String, FieldValidator> validators;
 
     private final BiPredicate<String, String> lookups;
@@ -284,10 +278,6 @@ public final class FormInputValidator {
             return reject(problems, problem(name, "field.text"));
         }
         FormField.Constraints constraints = field.limits();
-        String plain = withoutSeparators(text);
-        if (!plain.equals(text) && !hasFormat(constraints, text) && hasFormat(constraints, plain)) {
-            return convertText(field, name, plain, problems);
-        }
         int max = Math.min(constraints.maxLength().orElse(MAX_TEXT_LENGTH), MAX_TEXT_LENGTH);
         if (text.length() > max) {
             return reject(problems, new Problem(name, "field.too-long", Map.of("max", max, "length", text.length())));
@@ -322,21 +312,6 @@ public final class FormInputValidator {
                                 : reject(problems, problem(name, "field.lookup")));
     }
 
-    /** Removes the commas of {@code 500,000}, and the spaces or hyphens of {@code 139 0991 2345}. */
-    private static String withoutSeparators(String text) {
-        return text.length() <= MAX_GROUPED_LENGTH
-                        && GROUPED_DIGITS.matcher(text).matches()
-                ? text.replaceAll("(?<=\\d)[, -]", "")
-                : text;
-    }
-
-    private static boolean hasFormat(FormField.Constraints constraints, String text) {
-        Pattern format = FORMATS.get(constraints.format());
-        return constraints.pattern().stream()
-                        .allMatch(pattern -> pattern.matcher(text).find())
-                && (format == null || format.matcher(text).matches());
-    }
-
     private Optional<Object> applyValidator(String validatorName, String name, String text, List<Problem> problems) {
         FieldValidator validator = validators.get(validatorName);
         if (validator
@@ -355,7 +330,7 @@ public final class FormInputValidator {
             if (text.length() > 2 * CaseValues.MAX_PRECISION) {
                 return reject(problems, problem(name, "field.number"));
             }
-            number = new BigDecimal(text.contains(",") ? withoutSeparators(text) : text);
+            number = new BigDecimal(text);
         } catch (NumberFormatException e) {
             return reject(problems, problem(name, "field.number"));
         }

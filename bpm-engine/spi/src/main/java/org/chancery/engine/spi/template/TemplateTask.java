@@ -17,6 +17,11 @@ public interface TemplateTask extends ServiceTaskHandler {
         return Set.of();
     }
 
+    /** Returns the type that one of the {@link #inputs} must have. */
+    default StaticType inputType(String variable) {
+        return StaticType.ANY;
+    }
+
     /** Returns the variables that are set after the task. */
     default Map<String, StaticType> outputs() {
         return Map.of();

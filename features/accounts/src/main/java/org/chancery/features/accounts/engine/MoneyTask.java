@@ -161,6 +161,11 @@ record MoneyTask(MoneyOperation operation, Map<Property, String> properties) imp
     }
 
     @Override
+    public StaticType inputType(String variable) {
+        return values(AMOUNT, PART).anyMatch(variable::equals) ? StaticType.NUMBER : StaticType.ANY;
+    }
+
+    @Override
     public Set<String> optionalInputs() {
         return values(PURPOSE, REFERENCE).collect(Collectors.toSet());
     }
