@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.chancery.engine.RelocationServiceFixture.RETRY;
 import static org.chancery.engine.fixtures.TestActors.AMR_LI;
 import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
-import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.admin.ProcessAdminService;
@@ -33,7 +33,7 @@ import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.engine.node.ShardedEngine;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,15 +73,18 @@ class ShardedAppealIT {
             "decide.form", """
             {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""");
 
-    private final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
+    private static final InMemorySubjectKeyStore KEYS = new InMemorySubjectKeyStore();
 
     @AutoClose
-    private ShardedEngine engine;
+    private static ShardedEngine engine;
 
-    private AppealService appeals;
+    private static AppealService appeals;
 
-    @BeforeEach
-    void start(@TempDir Path directory) {
+    private final Actor applicant =
+            new Actor("p-" + UUID.randomUUID(), "public", Set.of(Actor.Role.APPLICANT), Set.of());
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
         InMemoryLedger main = new InMemoryLedger();
         main.sides(new InMemorySideLedgers());
         List<ServiceBundle> services = List.of(new ServiceBundle("permit", FILES, Map.of()));
@@ -89,7 +92,7 @@ class ShardedAppealIT {
                         "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), services, Map.of(), false)
                 .withTimers(TestTimers.FAST)
                 .withArchiveDelay(Duration.ZERO);
-        engine = ShardedEngine.start(config, main, keys);
+        engine = ShardedEngine.start(config, main, KEYS);
         RETRY.addShard(engine.shards(), "east", "31");
         appeals = engine.service(AppealService.class);
     }
@@ -108,17 +111,17 @@ class ShardedAppealIT {
     }
 
     private AppealService.Appeal appealAgainst(String original) {
-        return appeals.overview(FOUNDER, original).against().orElseThrow();
+        return appeals.overview(applicant, original).against().orElseThrow();
     }
 
     private String refuseAndAppeal(String district) {
         String original = RelocationServiceFixture.submit(
-                engine, FOUNDER, "permit", Map.of("district", district, "home", "1 Poplar Road"));
+                engine, applicant, "permit", Map.of("district", district, "home", "1 Poplar Road"));
         RETRY.attach(
-                engine.documents(), FOUNDER, original, "%PDF-1.4\n%%EOF".getBytes(StandardCharsets.UTF_8), Set.of());
+                engine.documents(), applicant, original, "%PDF-1.4\n%%EOF".getBytes(StandardCharsets.UTF_8), Set.of());
         complete(AMR_LI, original);
-        assertThat(engine.cases().summary(FOUNDER, original).ended()).isPresent();
-        RETRY.run(() -> appeals.lodge(FOUNDER, original, "It is wrong."));
+        assertThat(engine.cases().summary(applicant, original).ended()).isPresent();
+        RETRY.run(() -> appeals.lodge(applicant, original, "It is wrong."));
         nodeOf(original).runBackgroundTasks();
         return original;
     }
@@ -138,7 +141,7 @@ class ShardedAppealIT {
 
         String newCase = appealAgainst(original).newCase().orElseThrow();
         assertThat(List.of(appeal, newCase)).map(engine.shards()::shardOf).containsOnly("east");
-        assertThat(engine.documents().documentSet(FOUNDER, newCase).documents())
+        assertThat(engine.documents().documentSet(applicant, newCase).documents())
                 .map(Document::state)
                 .containsExactly(DocumentService.State.SHOWN);
     }
@@ -157,11 +160,11 @@ class ShardedAppealIT {
     @Test
     void erasedAnswersOpenNoCase() {
         String original = refuseAndAppeal("6501");
-        keys.eraseAll(List.of(FOUNDER.personId()));
+        KEYS.eraseAll(List.of(applicant.personId()));
 
         complete(AMR_WANG, appealAgainst(original).number());
 
         assertThat(appealAgainst(original).newCase()).isEmpty();
-        assertThat(appeals.answers(FOUNDER, original)).containsOnlyKeys("district");
+        assertThat(appeals.answers(applicant, original)).containsOnlyKeys("district");
     }
 }

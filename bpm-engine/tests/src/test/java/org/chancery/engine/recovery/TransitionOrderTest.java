@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.delegate.JavaDelegate;
@@ -33,24 +35,30 @@ class TransitionOrderTest {
               </process>
             </definitions>""";
 
-    private final InMemoryLedger ledger = new InMemoryLedger();
-    private GatedEngineFixture node;
+    private static InMemoryLedger ledger;
 
-    @BeforeEach
-    void start() throws Exception {
+    @AutoClose
+    private static GatedEngineFixture node;
+
+    @BeforeAll
+    static void start() throws Exception {
+        ledger = new InMemoryLedger();
         node = new GatedEngineFixture(ledger, GatedEngineFixture.emptyDatabase());
         node.engine
                 .getRepositoryService()
                 .createDeployment()
                 .addString("p.bpmn", PROCESS)
                 .deploy();
+    }
+
+    @BeforeEach
+    void setClock() {
         ClockUtil.setCurrentTime(Date.from(START));
     }
 
     @AfterEach
-    void stop() {
+    void resetClock() {
         ClockUtil.reset();
-        node.close();
     }
 
     private JsonNode run(JavaDelegate first, JavaDelegate second) throws Exception {

@@ -266,13 +266,6 @@ class BookTest {
         }
     }
 
-    @Test
-    void amountThatIsATextIsRefusedAtDeployment() {
-        String process = CashPack.uncaught("textFee", CashPack.COLLECT.replace("=sum", "=unit"));
-
-        assertThat(deploy(CashPack.withProcesses(process))).contains("data.type");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "maxDebit, maxDebt, book.rule",
@@ -298,6 +291,7 @@ class BookTest {
             transferMoney; bookName=own; fromAccount=bank; toAccount=fees; amount=sum     | money-task.account
             transferMoney; bookName=own; fromAccount=escrow:key; toAccount=fees; amount=sum | money-task.account
             transferMoney; bookName=own; fromAccount=pot:note; toAccount=fees; amount=sum | money-task.not-public
+            transferMoney; bookName=own; fromAccount=fees; toAccount=source; amount=unit  | data.type
             freezeAccount; bookName=own; account=source                                   | money-task.no-limit
             collectPayment; bookName=own; toAccount=fees; amount=sum                      | money-task.no-bank
             settleReservation; earlierStep=other-0                                        | money-task.earlier-step
