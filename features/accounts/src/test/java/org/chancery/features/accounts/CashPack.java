@@ -114,7 +114,8 @@ public final class CashPack {
                 .replace(" isExecutable=", " name='Bond' isExecutable=");
         String book = DECLARATION.replace("\"cash\"", "\"bonds\"").replace(BANK_ACCOUNT, "DE89370400440532013000");
         return withProcesses(process)
-                .with(Map.of("bonds.book", book, "pack.json", "{\"format\":2,\"process\":\"bond\"}"));
+                .with(Map.of("bonds.book", book, "pack.json", "{\"format\":2,\"process\":\"bond\"}"))
+                .with(Map.of("bond_en.properties", "guide.fee=5 yuan", "bond_zh_CN.properties", "guide.fee=5 元"));
     }
 
     /** Returns a pack without a declaration. */
