@@ -10,15 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.chancery.engine.LicenceNodeFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.document.DocumentService.Comment;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.StandardAction;
@@ -35,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.operaton.bpm.engine.impl.context.Context;
 
 /** Tests the standard actions in a permit whose model has none of them: check, approve, sign, a number, and seal. */
@@ -80,6 +86,12 @@ class StandardActionsTest {
              </process>
             </definitions>""";
 
+    private static final String ZONE = """
+            <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d" name="d" namespace="t">
+             <decision id="zone"><variable name="zone" typeRef="number"/>
+              <literalExpression><text>1</text></literalExpression></decision>
+            </definitions>""";
+
     private static final ModelFiles PACK = ModelFiles.of(Map.of(
             "pack.json",
             "{\"format\": 2, \"process\": \"permit\"}",
@@ -119,7 +131,11 @@ class StandardActionsTest {
 
     @BeforeEach
     void apply() {
-        interpreter = SANDBOX.reset(PACK, ScenarioActors::named);
+        apply(PACK);
+    }
+
+    private void apply(ModelFiles pack) {
+        interpreter = SANDBOX.reset(pack, ScenarioActors::named);
         engine = interpreter.driver().environment();
         actions = engine.service(StandardActionService.class);
         PackSandbox.play(interpreter, "it is 2026-11-23 09:00\nthe applicant files");
@@ -249,6 +265,67 @@ class StandardActionsTest {
         actions.askApplicant(WANG, claim(WANG), "Send the plan.");
 
         assertThat(actions.correspondence(APPLICANT, number).correctable()).isEmpty();
+        assertRefused("task.answer-final", () -> correct("street", "Elsewhere"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            it asks for a payout | <startEvent | <extensionElements><camunda:properties>\
+              <camunda:property name='payout' value='true'/></camunda:properties></extensionElements>$0
+            a reminder may be reading it | </process> | <boundaryEvent id='day' attachedToRef='check' cancelActivity='false'>\
+              <timerEventDefinition><timeDuration>P1D</timeDuration></timerEventDefinition></boundaryEvent>\
+              <sequenceFlow id='g1' sourceRef='day' targetRef='copy'/>\
+              <serviceTask id='copy' camunda:expression='\\${street == null}'/>\
+              <sequenceFlow id='g2' sourceRef='copy' targetRef='copied'/><endEvent id='copied'/>$0
+            another branch may be reading it | targetRef="check"/> | targetRef='fork'/><parallelGateway id='fork'/>\
+              <sequenceFlow id='g1' sourceRef='fork' targetRef='check'/><sequenceFlow id='g2' sourceRef='fork' targetRef='day'/>\
+              <intermediateCatchEvent id='day'><timerEventDefinition><timeDuration>P1D</timeDuration></timerEventDefinition>\
+              </intermediateCatchEvent><sequenceFlow id='g3' sourceRef='day' targetRef='waited'/><endEvent id='waited'/>
+            a later table may have read it | targetRef="screen"/> | targetRef='rule'/><businessRuleTask id='rule'\
+              camunda:decisionRef='zone' camunda:resultVariable='zone' camunda:mapDecisionResult='singleEntry'/>\
+              <sequenceFlow id='g1' sourceRef='rule' targetRef='screen'/>
+            """)
+    void nothingIsCorrectedIf(String reason, String part, String replacement) {
+        apply(PACK.with(Map.of("permit.bpmn", BPMN.replaceFirst(part, replacement), "zone.dmn", ZONE)));
+
+        actions.askApplicant(LI, claim(LI), "Is the street right?");
+
+        assertThat(actions.correspondence(APPLICANT, number).correctable()).isEmpty();
+        assertRefused("task.answer-final", () -> correct("street", "Elsewhere"));
+    }
+
+    @Test
+    void accountThatIsNoLongerVerifiedCorrectsNothing() {
+        apply(PACK.with(Map.of("permit.bpmn", BPMN.replace("<startEvent", """
+                <extensionElements><camunda:properties><camunda:property name="assurance" value="substantial"/>
+                </camunda:properties></extensionElements><startEvent"""))));
+        actions.askApplicant(LI, claim(LI), "Is the street right?");
+
+        PackSandbox.play(interpreter, "the applicant is not verified");
+
+        assertRefused("identity.unverified", () -> correct("street", "Elsewhere"));
+    }
+
+    @Test
+    void nothingIsCorrectedAfterAMigration() throws InterruptedException {
+        Actor operator = new Actor("p-operator", "amr", Set.of(Actor.Role.PROCESS_OPERATOR), Set.of());
+        Actor analyst = new Actor("p-analyst", "amr", Set.of(Actor.Role.ANALYST), Set.of());
+        ModelFiles next = PACK.with(Map.of("permit.bpmn", BPMN.replace("name=\"Permit", "name=\"New")));
+        engine.service(ModelService.class).deploy(analyst, "permit", next.resources());
+        ProcessAdminService operations = engine.service(ProcessAdminService.class);
+        String batch = UUID.randomUUID().toString();
+        operations.submitBatch(
+                operator,
+                batch,
+                operations.dryRun(operator, ProcessAdminService.Request.migration("permit", 1, 2, Map.of())),
+                ProcessAdminService.Reason.LAW_CHANGED);
+        LicenceNodeFixture.awaitCondition(
+                "it is migrated",
+                () -> operations.findBatch(operator, batch).orElseThrow().state()
+                        == ProcessAdminService.State.FINISHED);
+
+        actions.askApplicant(LI, claim(LI), "Is the street right?");
+
         assertRefused("task.answer-final", () -> correct("street", "Elsewhere"));
     }
 

@@ -109,7 +109,7 @@ class AppealIT {
         Page registrar = openTask("registrar", find(appeal.original()).newCase().orElseThrow());
         assertThat(registrar.locator(".appeal-origin")).containsText("follows an upheld appeal");
         registrar.locator(".appeal-origin a").click();
-        assertThat(registrar.locator(".case-papers")).containsText("The lease is valid.");
+        assertThat(registrar.locator(".case-outcome")).containsText("The lease is valid.");
     }
 
     @Test

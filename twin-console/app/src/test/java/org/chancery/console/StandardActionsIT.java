@@ -117,6 +117,8 @@ class StandardActionsIT {
         assertThat(applicant.locator(".next-actions")).isHidden();
 
         assertThat(clerk.locator(".task-request")).containsText("Here is the lease.");
+        assertThat(clerk.locator(".document-checklist")).containsText("lease.pdf");
+        screens.check(clerk, "request-answered", "en");
         ConsoleFixture.openTab(clerk, "documents");
         assertThat(clerk.locator(".documents a")).containsText("lease.pdf");
     }

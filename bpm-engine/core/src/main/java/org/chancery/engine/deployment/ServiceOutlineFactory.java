@@ -49,6 +49,7 @@ final class ServiceOutlineFactory {
                 Map.copyOf(fields),
                 process.reasonFields(),
                 process.startForm().isPresent(),
+                process.reviewsAppeals(),
                 process.assurance());
     }
 

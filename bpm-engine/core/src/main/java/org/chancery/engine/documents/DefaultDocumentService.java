@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.chancery.engine.account.AssurancePolicy;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.document.DocumentPolicy;
 import org.chancery.engine.api.document.DocumentService;
@@ -77,9 +78,12 @@ public final class DefaultDocumentService implements DocumentService {
 
     /** Returns a service for the standard actions, whose texts count against the same quota as comments. */
     public DefaultStandardActionService standardActions(
-            DefaultUserTaskService tasks, FormInputValidator input, Optional<BusinessCalendar> calendar) {
+            DefaultUserTaskService tasks,
+            FormInputValidator input,
+            AssurancePolicy assurance,
+            Optional<BusinessCalendar> calendar) {
         return new DefaultStandardActionService(
-                context, comments, new AnswerCorrector(context, input, history), tasks, calendar);
+                context, comments, new AnswerCorrector(context, input, assurance, history), tasks, calendar);
     }
 
     /** Copies the applicant's documents into another of their cases, as far as it accepts them. Safe to repeat. */

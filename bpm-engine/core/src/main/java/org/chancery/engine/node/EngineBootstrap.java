@@ -483,7 +483,8 @@ public final class EngineBootstrap {
         c.services()
                 .register(
                         StandardActionService.class,
-                        documents.standardActions(c.tasks(), input, config.businessCalendar()));
+                        documents.standardActions(
+                                c.tasks(), input, new AssurancePolicy(shard, c.clock()), config.businessCalendar()));
         var applicationDrafts = documents.applicationDrafts();
         c.services().register(ApplicationDraftService.class, applicationDrafts);
         c.leaderTasks().add(applicationDrafts::eraseExpired);

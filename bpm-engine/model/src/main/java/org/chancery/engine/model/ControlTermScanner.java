@@ -1,6 +1,7 @@
 package org.chancery.engine.model;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -42,6 +43,9 @@ public final class ControlTermScanner {
             "source",
             "sourceExpression");
 
+    /** The only term of a step that may read any value. */
+    public static final String ANY = "*";
+
     private static final Set<String> LABEL_ATTRIBUTES = Set.of("id", "name", "sourceRef", "targetRef");
 
     private ControlTermScanner() {}
@@ -59,7 +63,8 @@ public final class ControlTermScanner {
 
     /**
      * Returns a superset of the variables and fields on which a case has relied once it has reached a step: all words in
-     * the step, its flows, its boundary events and its decisions, and in what applies to the whole process.
+     * the step, its flows, its boundary events and its decisions, and in what applies to the whole process. A decision
+     * that may come from another deployment gives {@link #ANY}.
      *
      * @param decisions the DMN files of its deployment
      */
@@ -71,7 +76,13 @@ public final class ControlTermScanner {
                                 .anyMatch(name -> element.getAttribute(name).equals(stepId)))
                 .flatMap(BpmnDom::walk)
                 .toList();
-        boolean decides = parts.stream().anyMatch(part -> BpmnDom.is(part, "businessRuleTask"));
+        List<Element> rules = parts.stream()
+                .filter(part -> BpmnDom.is(part, "businessRuleTask"))
+                .toList();
+        if (!rules.stream()
+                .allMatch(rule -> BpmnDom.extension(rule, "decisionRefBinding").equals(Optional.of("deployment")))) {
+            return Set.of(ANY);
+        }
         return words(Stream.of(
                         parts.stream().map(BpmnDom::ownText),
                         parts.stream()
@@ -81,7 +92,7 @@ public final class ControlTermScanner {
                         BpmnDom.extensions(process.element(), "properties")
                                 .flatMap(BpmnDom::children)
                                 .flatMap(ControlTermScanner::controlTerms),
-                        decides ? cells(decisions) : Stream.<String>empty())
+                        rules.isEmpty() ? Stream.<String>empty() : cells(decisions))
                 .flatMap(texts -> texts));
     }
 

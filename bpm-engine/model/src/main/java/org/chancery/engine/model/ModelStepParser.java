@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.model.graph.BpmnFlow;
 import org.chancery.engine.model.graph.BpmnNode;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ModelStep;
@@ -46,7 +47,8 @@ final class ModelStepParser {
                         node.isMultiInstance(),
                         BpmnDom.property(node.element(), TARGET).flatMap(ModelStepParser::parseTarget),
                         template,
-                        template.map(TemplateTask::hasLastingEffect).orElseGet(() -> actsOutsideCase(node)),
+                        template.map(TemplateTask::hasLastingEffect).orElseGet(() -> actsOutsideCase(node))
+                                || followsHandler(node),
                         optional,
                         (node.is("boundaryEvent") || node.is("startEvent")) && node.isInterrupting(),
                         optional ? Optional.empty() : findAwaitedPerson(node, template),
@@ -73,6 +75,16 @@ final class ModelStepParser {
                         .anyMatch(element -> BpmnDom.extension(element, "topic").isPresent()
                                 || BpmnDom.extension(element, "delegateExpression")
                                         .isPresent());
+    }
+
+    /** Returns whether a listener on the way to the node calls a handler: on one of its flows, or as its scope starts. */
+    private static boolean followsHandler(BpmnNode node) {
+        Stream<Element> flows = node.incoming().stream().map(BpmnFlow::element);
+        return (node.is("startEvent") ? Stream.of(node.scope().element()) : flows)
+                .flatMap(element -> BpmnDom.extensions(element, "executionListener"))
+                .filter(listener -> !listener.getAttribute("event").equals("end"))
+                .anyMatch(listener ->
+                        BpmnDom.extension(listener, "delegateExpression").isPresent());
     }
 
     private static Optional<Kind> classify(BpmnNode node) {

@@ -15,7 +15,7 @@ final class PlaceholderTexts {
     static ModelFiles addTo(ModelFiles pack) {
         String files = String.join("", pack.texts().values());
         String bundle = Stream.of(
-                        Stream.of("title"),
+                        Stream.of("title", "guide.fee"),
                         find(files, "userTask id=[\"']([\\w-]+)").map(id -> "element." + id),
                         find(files, "\"key\": ?\"(\\w+)").map(key -> "field." + key))
                 .flatMap(keys -> keys)

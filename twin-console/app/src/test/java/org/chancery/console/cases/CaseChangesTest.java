@@ -20,6 +20,7 @@ class CaseChangesTest {
             Map.of(),
             List.of(),
             true,
+            false,
             AssuranceRequirement.NONE);
 
     /** Each step is in its own ledger entry, numbered from zero. */

@@ -127,9 +127,9 @@ public class AppealPanel extends Div implements ConsoleModule.CasePanel {
                 appeals.lodge(CurrentUser.actor(), summary.number(), grounds.value());
                 show(summary, true);
             });
-            section.add(
-                    new Paragraph(getTranslation("appeal.by", time.longDate(end, getLocale()))),
-                    new NativeDetails(getTranslation("appeal.start"), form));
+            NativeDetails details = new NativeDetails(getTranslation("appeal.start"), form);
+            details.getSummary().addClassNames("action", "primary");
+            section.add(new Paragraph(getTranslation("appeal.by", time.longDate(end, getLocale()))), details);
         });
         if (overview.canApplyAgain()) {
             section.add(applyAgain(summary.service(), summary.number()));

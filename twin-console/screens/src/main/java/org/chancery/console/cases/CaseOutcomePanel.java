@@ -66,23 +66,24 @@ class CaseOutcomePanel extends Section {
             addAdvice("humanReview", pack);
         } else if (adverse) { // an automatic step can also refuse after a clerk has approved
             details.add(Widgets.styled(
-                    new NativeDetails(getTranslation("case.humanReview"), adviceText("humanReview", pack)),
+                    new NativeDetails(getTranslation("case.humanReview.question"), adviceText("humanReview", pack)),
                     "advice-humanReview"));
         }
     }
 
-    /** Returns the reasons for a refusal, or else the results that the case has computed. */
+    /** Returns the reasons for a refusal or for the decision on an appeal, or else the results that the case has computed. */
     private static List<CaseService.Field> explanation(CaseService.View view, ServiceOutline outline) {
         List<CaseService.Field> filled = view.fields().stream()
                 .filter(field -> field.state() != CaseService.Field.State.HIDDEN)
                 .filter(field -> !field.value().equals(Optional.of("")))
                 .toList();
-        return switch (view.summary().status()) {
-            case REFUSED ->
-                outline.reasonFields().stream()
-                        .flatMap(key ->
-                                filled.stream().filter(field -> field.name().equals(key)))
-                        .toList();
+        Status status = view.summary().status();
+        if (status == Status.REFUSED || status == Status.GRANTED && outline.reviewsAppeals()) {
+            return outline.reasonFields().stream()
+                    .flatMap(key -> filled.stream().filter(field -> field.name().equals(key)))
+                    .toList();
+        }
+        return switch (status) {
             case GRANTED, GRANTED_IN_PART, COMPLETED ->
                 filled.stream()
                         .filter(field -> outline.fields().get(field.name()) instanceof ServiceOutline.Field declared

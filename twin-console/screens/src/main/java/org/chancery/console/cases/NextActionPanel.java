@@ -5,6 +5,7 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
+import java.util.Map;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
@@ -30,8 +31,8 @@ public class NextActionPanel extends Section {
         setVisible(!actions.isEmpty());
         add(new H2(getTranslation("nav.asked")));
         for (NextAction action : actions) {
-            NextActionFormatter formatter =
-                    new NextActionFormatter(messages, time, texts.get(action.definitionId(), getLocale()), getLocale());
+            Map<String, String> pack = texts.get(action.definitionId(), getLocale());
+            NextActionFormatter formatter = new NextActionFormatter(messages, time, pack, getLocale());
             String name = formatter.name(action);
             add(
                     action.kind() == NextAction.Kind.TASK
@@ -42,6 +43,11 @@ public class NextActionPanel extends Section {
                             : Widgets.styled(new Paragraph(name), "lead"));
             if (action.due().isPresent()) {
                 add(new Paragraph(String.join(" ", formatter.deadline(action))));
+            }
+            if (action.kind() == NextAction.Kind.PAYMENT || action.kind() == NextAction.Kind.INSTRUCTION) {
+                // No clerk has a task meanwhile, so the case takes no messages.
+                String contact = pack.getOrDefault("guide.contact", getTranslation("next.contact.text"));
+                add(new Paragraph(getTranslation("next.contact", contact)));
             }
         }
     }

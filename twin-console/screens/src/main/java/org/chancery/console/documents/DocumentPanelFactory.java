@@ -93,12 +93,16 @@ public final class DocumentPanelFactory {
 
     /** Returns no items if the user may not see the case, as is possible for the assignee of one of its tasks. */
     List<DocumentService.ChecklistItem> checklist(String caseNumber) {
+        return findDocuments(caseNumber)
+                .map(DocumentService.DocumentSet::checklist)
+                .orElse(List.of());
+    }
+
+    Optional<DocumentService.DocumentSet> findDocuments(String caseNumber) {
         try {
-            return documentService()
-                    .documentSet(CurrentUser.actor(), caseNumber)
-                    .checklist();
+            return Optional.of(documentService().documentSet(CurrentUser.actor(), caseNumber));
         } catch (EngineException unavailable) { // the tab with the documents reports it
-            return List.of();
+            return Optional.empty();
         }
     }
 

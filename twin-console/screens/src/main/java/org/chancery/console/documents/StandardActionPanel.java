@@ -78,7 +78,7 @@ public class StandardActionPanel extends Div {
         } catch (EngineException taskHasEnded) { // the task's own panel reports that
             return;
         }
-        if (shown != null && countCorrections(now) > countCorrections(shown)) {
+        if (shown != null && now.countCorrections() > shown.countCorrections()) {
             shown = now;
             onCorrected.run();
             return;
@@ -96,12 +96,6 @@ public class StandardActionPanel extends Div {
         if (now.actions().contains(StandardAction.REQUEST)) {
             proposeRequestText();
         }
-    }
-
-    private static long countCorrections(Options options) {
-        return options.requests().stream()
-                .filter(request -> !request.corrected().isEmpty())
-                .count();
     }
 
     /** Names the missing documents in the request, unless the user has written their own text. */

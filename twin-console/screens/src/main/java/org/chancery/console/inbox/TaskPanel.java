@@ -43,12 +43,14 @@ class TaskPanel extends Div {
     private final transient Listener listener;
     private final Div feedback = new Div();
     private final boolean staff = InboxView.isStaff();
+    private final long correctionsShown;
     private transient OrganisationService.TaskPermissions handling;
     private FormPanel formPanel;
 
     TaskPanel(TaskPanelFactory context, String taskId, String tab, Listener listener) {
         this.context = context;
         this.listener = listener;
+        correctionsShown = staff ? context.countCorrections(taskId) : 0; // before the answers are read
         addClassName("task-panel");
         try {
             show(context.engine.tasks().open(CurrentUser.actor(), taskId), tab);
@@ -171,6 +173,11 @@ class TaskPanel extends Div {
         if (!failedFiles.isEmpty()) {
             formPanel.showBanner(
                     MessageBanner.problem(getTranslation("form.files-failed"), String.join(" ", failedFiles)));
+            return;
+        }
+        if (staff && context.countCorrections(task.id()) > correctionsShown) {
+            formPanel.showBanner(MessageBanner.problem(
+                    getTranslation("request.corrected-meanwhile"), getTranslation("request.corrected-meanwhile.text")));
             return;
         }
         context.engine.tasks().complete(CurrentUser.actor(), task.id(), values);

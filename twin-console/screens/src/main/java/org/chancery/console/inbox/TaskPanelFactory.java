@@ -19,8 +19,10 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.task.StandardActionService;
 import org.chancery.engine.api.task.UserTaskService;
 
 /** Creates task panels and holds their dependencies. */
@@ -85,6 +87,17 @@ public final class TaskPanelFactory {
                 step -> texts.findElementName(task.definitionId(), step, locale).orElse(step),
                 listener::onFinished,
                 listener::onChanged);
+    }
+
+    /** Returns how often the applicant has corrected their answers during the task; 0 if the user may not know. */
+    long countCorrections(String taskId) {
+        try {
+            return engine.service(StandardActionService.class)
+                    .options(CurrentUser.actor(), taskId)
+                    .countCorrections();
+        } catch (EngineException unavailable) {
+            return 0;
+        }
     }
 
     Component appealPanel(String caseNumber) {

@@ -13,6 +13,7 @@ import org.chancery.engine.api.account.AssuranceRequirement;
  * @param fields the fields of all forms and the numbers that templates issue, by key
  * @param reasonFields the keys of the fields that explain a refusal
  * @param hasApplicant whether cases start with an application form
+ * @param reviewsAppeals whether its cases are appeals, whose reasons also explain a grant
  * @param assurance what the process demands of its applicant and parties
  */
 public record ServiceOutline(
@@ -20,6 +21,7 @@ public record ServiceOutline(
         Map<String, Field> fields,
         List<String> reasonFields,
         boolean hasApplicant,
+        boolean reviewsAppeals,
         AssuranceRequirement assurance) {
 
     /**

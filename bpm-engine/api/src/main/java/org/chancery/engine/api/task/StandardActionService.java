@@ -147,7 +147,15 @@ public interface StandardActionService {
      * @param earlierSteps the ids of the tasks to which the case can be sent back
      * @param requests oldest first
      */
-    record Options(Set<StandardAction> actions, List<String> earlierSteps, List<Request> requests) {}
+    record Options(Set<StandardAction> actions, List<String> earlierSteps, List<Request> requests) {
+
+        /** Returns how many of the applicant's answers came with corrections. */
+        public long countCorrections() {
+            return requests.stream()
+                    .filter(request -> !request.corrected().isEmpty())
+                    .count();
+        }
+    }
 
     /**
      * The applicant's copy of a message names the office, not its author.
