@@ -129,7 +129,7 @@ final class InterventionChecker {
                 && claim.filter(MigrationApprovalChecker::skipsNothing).isPresent();
         Optional<ReplayedMigration> migration = target.map(model -> {
             Map<String, String> elements = validMappings(step, process.model, model);
-            return new ReplayedMigration(step, process, model, to, elements);
+            return new ReplayedMigration(step, process, state.compensableScopes(process), model, to, elements);
         });
         boolean approved = (released || equivalent) && migration.orElseThrow().keepsOpenSteps();
         state.changed |= released || !approved;

@@ -119,9 +119,10 @@ final class ReplayedCaseState {
 
     /** Moves an activity instance into a scope, even if its previous scope has been closed. */
     void move(ReplayedActivity activity, ReplayScope scope) {
+        // A body has no start event. Its own scope may still wait at one, if it is an event subprocess.
+        scope.started |= !scope.multiInstanceBody && scope != activity.scope;
         activity.scope.activities.remove(activity);
         activity.scope = scope;
-        scope.started |= !scope.multiInstanceBody; // a body has no start event
         scope.activities.add(activity);
         scope.owner.ifPresent(parent -> parent.awaitingChild = false);
         activities.put(activity.tag, activity);
@@ -140,6 +141,11 @@ final class ReplayedCaseState {
     /** Compensation reaches neither into a cancelled scope nor into a called process that has ended. */
     void discardCompensable(ReplayScope scope) {
         compensable.removeIf(ended -> ended.isWithin(scope));
+    }
+
+    /** Returns the ended subprocesses and multi-instance bodies of a process that can still be compensated. */
+    List<ReplayScope> compensableScopes(ReplayScope process) {
+        return compensable.stream().filter(ended -> ended.process() == process).toList();
     }
 
     /** Finds an ended subprocess or multi-instance body of this element that had something to compensate. */

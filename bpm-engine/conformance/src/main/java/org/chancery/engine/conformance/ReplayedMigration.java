@@ -34,9 +34,17 @@ final class ReplayedMigration implements ManualIntervention {
     /** Subprocesses in the target model that newly enclose a migrated element. */
     private final Set<String> newEnclosing = new HashSet<>();
 
-    /** @param elements maps source element ids to target element ids */
+    /**
+     * @param compensable its ended scopes, whose compensation handlers will run under the new model
+     * @param elements maps source element ids to target element ids
+     */
     ReplayedMigration(
-            RecordStep step, ReplayScope process, ProcessModel target, ModelRef ref, Map<String, String> elements) {
+            RecordStep step,
+            ReplayScope process,
+            List<ReplayScope> compensable,
+            ProcessModel target,
+            ModelRef ref,
+            Map<String, String> elements) {
         this.target = target;
         this.ref = ref;
         this.elements = elements;
@@ -44,6 +52,7 @@ final class ReplayedMigration implements ManualIntervention {
         elements.forEach((from, to) -> process.model.node(from).ifPresent(node -> previousNodes.put(to, node)));
         this.timers = new MigratedTimers(step.timerStart(), previousNodes);
         migrateScope(process, target.process());
+        compensable.forEach(scope -> targetOf(scope.node).ifPresent(node -> migrateScope(scope, node)));
     }
 
     /** Returns whether one element may replace the other, using the same rule as the engine. */

@@ -21,10 +21,12 @@ import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.engine.template.SetDeadlineTask;
 import org.chancery.engine.template.StartClockTask;
+import org.operaton.bpm.engine.impl.ActivityExecutionTreeMapping;
 import org.operaton.bpm.engine.impl.ProcessInstanceModificationBuilderImpl;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.operaton.bpm.model.bpmn.instance.CatchEvent;
 import org.operaton.bpm.model.bpmn.instance.TimerEventDefinition;
 
@@ -63,13 +65,22 @@ public final class TaskReturner {
         boolean repeatedScope = Stream.iterate(
                         source, step -> step != null, step -> process.steps().get(step.parent()))
                 .anyMatch(ModelStep::multiInstance);
-        return repeatedScope || hasRelativeTimer(source)
+        return repeatedScope || isScopeOpenTwice() || hasRelativeTimer(source)
                 ? List.of()
                 : process.steps().values().stream()
                         .filter(step -> step != source && isStaffTask(step) && completed.contains(step.id()))
                         .filter(step -> step.parent().equals(source.parent()) && canReturnTo(step))
                         .map(ModelStep::id)
                         .toList();
+    }
+
+    /** An event may start a subprocess again while it runs. Its instances share the approvals and answers. */
+    private boolean isScopeOpenTwice() {
+        ScopeImpl scope = task.getExecution().getActivity().getFlowScope();
+        return new ActivityExecutionTreeMapping(Context.getCommandContext(), task.getProcessInstanceId())
+                        .getExecutions(scope)
+                        .size()
+                > 1;
     }
 
     private boolean canReturnTo(ModelStep target) {

@@ -44,10 +44,14 @@ class RandomModelsTest {
 
     /** Seeds that once failed, or those named in the property. */
     private static final long[] REGRESSIONS = Stream.of(System.getProperty(
-                            "chancery.random-models.seeds", "21,168,210,220,241,268,324,365,377,952,1019,1187,1505")
+                            "chancery.random-models.seeds",
+                            "21,168,210,220,241,268,324,365,377,886,952,1019,1095,1187,1505,1859")
                     .split(","))
             .mapToLong(Long::parseLong)
             .toArray();
+
+    /** Other even seeds get two staff tasks. These failed without them. */
+    private static final Set<Long> WITHOUT_REVIEW = Set.of(168L, 210L, 220L, 268L, 324L, 952L);
 
     /** An office takes its business calendar and handlers from a bundled service. */
     private static final ServiceBundle BUNDLE = new ServiceBundle(
@@ -83,7 +87,7 @@ class RandomModelsTest {
             for (long seed : LongStream.concat(seeds, extra).toArray()) {
                 generated++;
                 RandomModel model = new RandomModel(seed);
-                if (seed % 2 == 0 && LongStream.of(REGRESSIONS).noneMatch(failed -> failed == seed)) {
+                if (seed % 2 == 0 && !WITHOUT_REVIEW.contains(seed)) {
                     RandomStandardAction.addReview(model, new Random(seed));
                 }
                 long from = office.ledger.head().size();
