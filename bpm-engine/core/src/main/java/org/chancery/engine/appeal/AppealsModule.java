@@ -104,6 +104,10 @@ public final class AppealsModule implements TemplateExtension, CaseExtension, De
         return List.of(
                 new Sentence(new SentenceWording("the applicant appeals", "申请人申请行政复议"), true, AppealsModule::lodge),
                 new Sentence(
+                        new SentenceWording("the applicant sends the original answers again", "申请人沿用原内容重新申请"),
+                        true,
+                        (line, scenario) -> applyAgain(scenario)),
+                new Sentence(
                         new SentenceWording("continue with the case that follows the appeal", "转到复议后重新办理的办件"),
                         true,
                         (line, scenario) -> scenario.addCase(overview(scenario)
@@ -116,6 +120,19 @@ public final class AppealsModule implements TemplateExtension, CaseExtension, De
         scenario.service(AppealService.class)
                 .lodge(scenario.applicant(), scenario.caseNumber(), line.textValue(AppealService.GROUNDS));
         scenario.addCase(overview(scenario).against().orElseThrow().number());
+    }
+
+    /** Does what the applicant does on the page of an appeal that waits for them. */
+    private static void applyAgain(ScenarioContext scenario) {
+        AppealService appeals = scenario.service(AppealService.class);
+        Actor applicant = scenario.applicant();
+        AppealService.Appeal appeal = overview(scenario)
+                .origin()
+                .filter(AppealService.Appeal::awaitsApplication)
+                .orElseThrow(() -> scenario.notOpen(AWAIT_APPLICATION));
+        Map<String, Object> answers = appeals.answers(applicant, appeal.original());
+        String newCase = scenario.cases().start(applicant, appeal.service(), answers, appeal.number());
+        appeals.continueWith(applicant, appeal.original(), newCase);
     }
 
     private static AppealService.Overview overview(ScenarioContext scenario) {
