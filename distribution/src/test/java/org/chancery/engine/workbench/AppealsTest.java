@@ -339,6 +339,26 @@ class AppealsTest {
     }
 
     @Test
+    void searchFindsDecidedCasesForThoseWhoMaySeeThem() {
+        refuse(ANSWERS);
+        String appeal = lodge();
+        assertThat(search(DECIDER, original)).containsExactly(original);
+        assertThat(search(REVIEWER, original)).containsExactly(original);
+
+        rule("uphold");
+
+        assertThat(search(REVIEWER, original)).isEmpty();
+        assertThat(search(REVIEWER, appeal)).containsExactly(appeal);
+        assertThat(search(COLLEAGUE, appeal)).containsExactly(appeal);
+    }
+
+    private List<String> search(Actor clerk, String number) {
+        return engine.inboxes().searchCases(clerk, number).stream()
+                .map(CaseService.Summary::number)
+                .toList();
+    }
+
+    @Test
     void reviewerCannotGiveTheApplicantsConsentAgain() {
         refuse(Map.of("area", 12, "agreed", true));
         String appeal = lodge();

@@ -14,6 +14,7 @@ import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.organisation.TaskAssignment;
 import org.chancery.engine.persistence.AppealRepository;
+import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
@@ -105,10 +106,13 @@ public final class CaseAccessPolicy {
                                 : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields())));
     }
 
-    private Optional<Visibility> findThroughAppeal(Actor actor, CaseEntity file, CaseRepository cases) {
+    private Optional<Visibility> findThroughAppeal(Actor actor, CaseEntity file, CaseRepository source) {
         if (actor.personId().equals(file.applicant())) {
             return Optional.empty();
         }
+        // A search reads the projection, which has no appeals.
+        CaseRepository cases =
+                new CaseRepository(CaseArchive.of(source.connection()).database());
         if (isReviewer(actor, file, cases)) {
             Set<String> personal = files.forms(file.definitionId())
                     .flatMap(form -> form.fields().stream())
