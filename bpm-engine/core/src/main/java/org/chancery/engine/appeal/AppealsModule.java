@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.model.TemplateDescriptor;
 import org.chancery.engine.persistence.AppealRepository;
@@ -104,6 +106,14 @@ public final class AppealsModule implements TemplateExtension, CaseExtension, De
         return List.of(
                 new Sentence(new SentenceWording("the applicant appeals", "申请人申请行政复议"), true, AppealsModule::lodge),
                 new Sentence(
+                        new SentenceWording("applications for <service> are suspended", "暂停受理 <事项>"),
+                        true,
+                        (line, scenario) -> setSuspended(scenario, line.argument(0), true)),
+                new Sentence(
+                        new SentenceWording("applications for <service> are accepted again", "恢复受理 <事项>"),
+                        true,
+                        (line, scenario) -> setSuspended(scenario, line.argument(0), false)),
+                new Sentence(
                         new SentenceWording("the applicant sends the original answers again", "申请人沿用原内容重新申请"),
                         true,
                         (line, scenario) -> applyAgain(scenario)),
@@ -120,6 +130,13 @@ public final class AppealsModule implements TemplateExtension, CaseExtension, De
         scenario.service(AppealService.class)
                 .lodge(scenario.applicant(), scenario.caseNumber(), line.textValue(AppealService.GROUNDS));
         scenario.addCase(overview(scenario).against().orElseThrow().number());
+    }
+
+    /** An upheld appeal cannot open a case of a suspended service. */
+    private static void setSuspended(ScenarioContext scenario, String service, boolean suspended) {
+        Actor operator = new Actor("p-operator", "office", Set.of(Actor.Role.PROCESS_OPERATOR), Set.of());
+        scenario.service(ProcessAdminService.class)
+                .setServiceSuspended(operator, service, suspended, ProcessAdminService.Reason.LAW_CHANGED);
     }
 
     /** Does what the applicant does on the page of an appeal that waits for them. */
