@@ -34,6 +34,7 @@ import org.chancery.engine.api.erasure.ErasureService.LegalBasis;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.value.SpreadsheetText;
 import org.chancery.engine.conformance.LedgerConformance;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySideLedgers;
@@ -153,9 +154,23 @@ class PersonalRegisterTest {
     }
 
     @Test
+    void checkCharacterInLowerCaseNamesTheSamePerson() throws IOException {
+        assertThat(propose(false, "citizenId,until\nLOWER-x,2040-01-01\nLOWER-X,2041-01-01")
+                        .report()
+                        .problems())
+                .extracting(RegisterLoadService.Problem::code)
+                .containsExactly("load.duplicate");
+
+        load(false, "citizenId,until\nLOWER-x,2040/1/1");
+
+        assertThat(load(false, "citizenId,until\nLOWER-X,2040-01-01").unchanged())
+                .isOne();
+    }
+
+    @Test
     void partsOfAFileMakeOneLoad() throws IOException {
         CsvLoader loader = new CsvLoader(node.engine, REGISTRAR, BARRED, false, rows -> {});
-        Function<String, CsvLoader.Source> part =
+        Function<String, SpreadsheetText.Source> part =
                 row -> () -> new ByteArrayInputStream(("citizenId,until\n" + row).getBytes(UTF_8));
 
         Optional<String> load = loader.addPart(Optional.empty(), "parts.csv", part.apply("PART-1,2040-01-01"), false)
@@ -235,7 +250,6 @@ class PersonalRegisterTest {
             citizenId,closed/LISTED-X,true      | load.exists
             citizenId,closed/NOBODY-X,true      | load.absent
             citizenId,closed/LISTED-X,yes       | field.boolean
-            citizenId,until/new-x,2041-01-01    | register.key
             citizenId,until/,2041-01-01         | register.key
             citizenId,until/NEW-X,soon          | field.date
             citizenId,reason/NEW-X,LONG         | register.personal-too-long

@@ -82,6 +82,9 @@ class RegisterLoadTest {
             number,area/a,1,x               | 2  load.cells
             number,area/a,1/b,"1"x          | 3  load.malformed
             number,area,validFrom/a,1,today | 2 validFrom field.date
+            number,area/1.10101E+17,1       | 2 number load.damaged
+            number,area/a,6.22202E+18       | 2 area load.damaged
+            number,area,/a,1,x              | 2  load.unnamed-column
             number,size/a,1                 | 1 size load.column
             number,area,area/a,1,1          | 1 area load.column
             number,area,closed/a,1,true     | 2 number load.absent
@@ -94,8 +97,21 @@ class RegisterLoadTest {
 
     @Test
     void fileInAnotherEncodingIsRefused() {
-        assertThat(problems("number,area,street\na,1,天山路".getBytes(Charset.forName("GBK"))))
+        assertThat(problems("number,area,street\na,1,Mühlweg".getBytes(Charset.forName("windows-1252"))))
                 .containsExactly("0  load.encoding");
+    }
+
+    @Test
+    void readsWhatExcelWritesInChina() {
+        String csv = "number,area,owner,validFrom,,\r\nG-1,1,谢英,2001/3/1,,\r\n";
+        String load =
+                node.propose(false, csv.getBytes(Charset.forName("GBK"))).load().orElseThrow();
+
+        node.loads().approve(COLLEAGUE, load);
+        node.awaitDone(load);
+
+        assertThat(node.latest("G-1").values()).containsEntry("owner", "谢英");
+        assertThat(node.latest("G-1").validFrom()).isEqualTo(LocalDate.of(2001, 3, 1));
     }
 
     @Test

@@ -69,6 +69,20 @@ class RegisterStepsTest {
     }
 
     @Test
+    void momentIsRefusedWhileItsAnswerCouldStillChange() {
+        node.file("create", "F-9", "size", 10, "day", "2020-01-01");
+
+        for (Instant moment : List.of(Instant.parse("2099-01-01T00:00:00Z"), Instant.now())) {
+            for (String parcel : List.of("F-9", "not-yet-created")) {
+                assertThatThrownBy(() -> area(parcel, "2021-01-01", Optional.of(moment)))
+                        .hasMessageContaining("register.unsettled");
+            }
+        }
+        assertThat(area("F-9", "2021-01-01", Optional.of(Instant.now().minusSeconds(61))))
+                .isEmpty();
+    }
+
+    @Test
     void impossibleStepsEndWithTheirErrorAndWriteNothing() {
         node.file("create", "B-1", "size", 10, "day", "2020-01-01");
 

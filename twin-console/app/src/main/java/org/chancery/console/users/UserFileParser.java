@@ -1,9 +1,9 @@
 package org.chancery.console.users;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +15,9 @@ import org.chancery.console.invitations.InvitationService.NewUser;
 import org.chancery.console.invitations.UserSummary.AccessFields;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.value.SpreadsheetText;
 
-/** Reads new users from a CSV file (RFC 4180, UTF-8). A cell separates several roles or groups by spaces. */
+/** Reads new users from a CSV file (RFC 4180, see {@link SpreadsheetText}). A cell separates several roles or groups by spaces. */
 final class UserFileParser {
 
     static final int MAX_BYTES = 256 * 1024;
@@ -26,15 +27,10 @@ final class UserFileParser {
 
     private UserFileParser() {}
 
-    /** @throws EngineException.InvalidInput if the file has another encoding, other columns or an unknown role */
+    /** @throws EngineException.InvalidInput if the file has another encoding, other columns, a damaged cell or an unknown role */
     static List<NewUser> parse(byte[] file) {
-        try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(file))
-                    .toString();
-            List<CSVRecord> rows = CSVParser.parse(text.replaceFirst("^\uFEFF", ""), CSVFormat.DEFAULT)
-                    .getRecords();
+        try (Reader text = SpreadsheetText.open(() -> new ByteArrayInputStream(file))) {
+            List<CSVRecord> rows = CSVParser.parse(text, CSVFormat.DEFAULT).getRecords();
             if (file.length > MAX_BYTES
                     || rows.isEmpty()
                     || !rows.getFirst().toList().equals(COLUMNS)
@@ -48,6 +44,10 @@ final class UserFileParser {
     }
 
     private static NewUser toUser(CSVRecord row) {
+        if (row.stream().map(String::strip).anyMatch(SpreadsheetText::isDamaged)) {
+            throw new EngineException.InvalidInput(
+                    "file", "user.damaged", Map.of("position", row.getRecordNumber() - 1));
+        }
         List<Role> roles = words(row.get(3))
                 .map(word -> Stream.of(Role.values())
                         .filter(role -> role.name().equalsIgnoreCase(word))

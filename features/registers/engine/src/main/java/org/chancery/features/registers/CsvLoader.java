@@ -1,18 +1,16 @@
 package org.chancery.features.registers;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.PushbackReader;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +23,8 @@ import org.apache.commons.csv.CSVRecord;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.api.value.SpreadsheetText;
+import org.chancery.engine.api.value.SpreadsheetText.Source;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.features.registers.RegisterLoadService.Problem;
 import org.chancery.features.registers.RegisterLoadService.Report;
@@ -32,24 +32,16 @@ import org.chancery.features.registers.RegisterLoadService.Row;
 import org.chancery.ledger.Sha256;
 
 /**
- * Checks and proposes a CSV file (RFC 4180, UTF-8) whose first row names the fields. It streams the file, and keeps only
- * a hash of each key. Rows are numbered as in a spreadsheet. The caller limits the file's size.
+ * Checks and proposes a CSV file (RFC 4180, see {@link SpreadsheetText}) whose first row names the fields. It streams the
+ * file, and keeps only a hash of each key. Rows are numbered as in a spreadsheet. The caller limits the file's size.
  *
  * @param update whether a row may change an entry that exists
  * @param progress receives the number of rows handled so far
  */
 public record CsvLoader(EngineServices services, Actor actor, String register, boolean update, LongConsumer progress) {
 
-    /** Opens the same content each time. */
-    @FunctionalInterface
-    public interface Source {
-        InputStream open() throws IOException;
-    }
-
     /** @param load the proposed load; empty if the report has problems, and nothing was saved */
     public record Outcome(Report report, Optional<String> load) {}
-
-    private static final int BYTE_ORDER_MARK = 0xFEFF;
 
     /** Reports what the file would do. Changes nothing. */
     public Report check(Source file) throws IOException {
@@ -107,13 +99,8 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
     private Report read(Source file, Function<List<Row>, Report> handler) throws IOException {
         RegisterDeclaration declaration =
                 services.service(RegisterService.class).get(actor, register).declaration();
-        Batches batches = new Batches(declaration.key(), handler, progress);
-        try (PushbackReader text =
-                new PushbackReader(new InputStreamReader(file.open(), StandardCharsets.UTF_8.newDecoder()))) {
-            int first = text.read();
-            if (first >= 0 && first != BYTE_ORDER_MARK) {
-                text.unread(first);
-            }
+        Batches batches = new Batches(declaration, handler, progress);
+        try (Reader text = SpreadsheetText.open(file)) {
             CSVParser parser = CSVFormat.RFC4180.parse(text);
             try {
                 return read(declaration, parser.iterator(), batches);
@@ -151,8 +138,8 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
     private static Optional<Problem> checkHeader(RegisterDeclaration declaration, List<String> columns) {
         Set<String> seen = new HashSet<>();
         for (String column : columns) {
-            Optional<FormField> field = declaration.field(column);
-            if (field.isEmpty() && !RegisterLoadService.isBuiltIn(declaration, column) || !seen.add(column)) {
+            boolean known = declaration.field(column).isPresent() || RegisterLoadService.isBuiltIn(declaration, column);
+            if (!column.isEmpty() && !(known && seen.add(column))) { // spreadsheets add empty columns
                 return Optional.of(problem(1, column.substring(0, Math.min(column.length(), 64)), "load.column"));
             }
         }
@@ -168,7 +155,7 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
     /** Groups rows into batches of the permitted size, and finds duplicate keys. */
     private static final class Batches {
 
-        private final String keyField;
+        private final RegisterDeclaration register;
         private final Function<List<Row>, Report> handler;
         private final LongConsumer progress;
         private final Map<Long, Integer> lineByKeyHash = new HashMap<>();
@@ -177,8 +164,8 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
         private long rows;
         private Report report = Report.EMPTY;
 
-        Batches(String keyField, Function<List<Row>, Report> handler, LongConsumer progress) {
-            this.keyField = keyField;
+        Batches(RegisterDeclaration register, Function<List<Row>, Report> handler, LongConsumer progress) {
+            this.register = register;
             this.handler = handler;
             this.progress = progress;
         }
@@ -192,15 +179,24 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
             }
             Map<String, String> cells = new HashMap<>();
             for (int i = 0; i < columns.size(); i++) {
-                cells.put(columns.get(i), record.get(i).strip());
+                String column = columns.get(i);
+                String cell = record.get(i).strip();
+                if (column.isEmpty() && !cell.isEmpty()) {
+                    reject(new Problem(line, "", "load.unnamed-column", Map.of("column", i + 1)));
+                    return;
+                } else if (SpreadsheetText.isDamaged(cell)) {
+                    reject(problem(line, column, "load.damaged"));
+                    return;
+                } else if (!column.isEmpty()) {
+                    cells.put(column, isDate(column) ? SpreadsheetText.toIsoDate(cell) : cell);
+                }
             }
             Row row = new Row(line, cells);
             int size = row.size();
-            String key = cells.get(keyField);
-            Integer earlier =
-                    lineByKeyHash.putIfAbsent(ByteBuffer.wrap(Sha256.of(key)).getLong(), (int) line);
+            String key = cells.get(register.key());
+            Integer earlier = lineByKeyHash.putIfAbsent(hash(key), (int) line);
             if (earlier != null && !key.isEmpty()) {
-                reject(new Problem(line, keyField, "load.duplicate", Map.of("line", earlier)));
+                reject(new Problem(line, register.key(), "load.duplicate", Map.of("line", earlier)));
             } else if (size > RegisterLoadService.MAX_BATCH_BYTES) {
                 reject(problem(line, "", "register.too-large"));
             } else {
@@ -211,6 +207,20 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
                 batch.add(row);
                 bytes += size;
             }
+        }
+
+        private boolean isDate(String column) {
+            return register.field(column)
+                    .map(field -> field.kind() == FormField.Kind.DATE)
+                    .orElse(column.equals(RegisterLoadService.VALID_FROM));
+        }
+
+        /** A field's check may change the case of a key, as for the last character of an identity number. */
+        private long hash(String key) {
+            boolean checked =
+                    register.field(register.key()).flatMap(FormField::check).isPresent();
+            return ByteBuffer.wrap(Sha256.of(checked ? key.toUpperCase(Locale.ROOT) : key))
+                    .getLong();
         }
 
         /** Hands over earlier rows first while problems are still listed, so that they appear in the file's order. */

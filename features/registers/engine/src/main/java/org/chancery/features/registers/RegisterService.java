@@ -59,6 +59,7 @@ public interface RegisterService {
      *
      * @param validOn by default today
      * @param recordedBy by default now
+     * @throws org.chancery.engine.api.EngineException.InvalidInput if the moment is so recent that the answer could still change
      */
     @Permission(OBJECT)
     Optional<Entry> find(

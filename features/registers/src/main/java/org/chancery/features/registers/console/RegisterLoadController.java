@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.value.SpreadsheetText;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterLoadService.Load;
 import org.chancery.features.registers.RegisterLoadService.Report;
@@ -124,7 +125,7 @@ class RegisterLoadController {
         return new CsvLoader(context.engine(), CurrentUser.actor(), register, update, rows -> {});
     }
 
-    private static CsvLoader.Source read(InputStream body) throws IOException {
+    private static SpreadsheetText.Source read(InputStream body) throws IOException {
         byte[] content = body.readAllBytes();
         return () -> new ByteArrayInputStream(content);
     }

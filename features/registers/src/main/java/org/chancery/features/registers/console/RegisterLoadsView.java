@@ -27,6 +27,7 @@ import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.value.SpreadsheetText;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterLoadService.Load;
@@ -117,7 +118,7 @@ public class RegisterLoadsView extends AbstractRegisterView {
 
     /** Returns the change to the page. */
     private Runnable run(CsvLoader loader, VaadinRequest request, String fileName, byte[] content) {
-        CsvLoader.Source file = () -> new ByteArrayInputStream(content);
+        SpreadsheetText.Source file = () -> new ByteArrayInputStream(content);
         try {
             CsvLoader.Outcome outcome = "propose".equals(request.getHeader("X-Action"))
                     ? loader.propose(fileName, file)

@@ -1,21 +1,21 @@
 package org.chancery.features.city.importer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.BufferedReader;
 import java.io.FilterReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.util.Optional;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.apache.commons.csv.DuplicateHeaderMode;
+import org.chancery.engine.api.value.SpreadsheetText;
 import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 import org.locationtech.jts.geom.Coordinate;
 
-/** Reads devices from CSV (RFC 4180) in UTF-8. Rows are numbered as in a spreadsheet. */
+/** Reads devices from CSV (RFC 4180, see {@link SpreadsheetText}). Rows are numbered as in a spreadsheet. */
 record DeviceCsvReader(CityFile file, ImportRows rows) {
 
     private static final CSVFormat FORMAT = CSVFormat.DEFAULT
@@ -25,23 +25,20 @@ record DeviceCsvReader(CityFile file, ImportRows rows) {
             .setTrim(true)
             .setDuplicateHeaderMode(DuplicateHeaderMode.DISALLOW)
             .get();
-    private static final int BYTE_ORDER_MARK = 0xfeff;
 
     void read() throws IOException {
-        try (BufferedReader text = new BufferedReader(new InputStreamReader(file.open(), UTF_8))) {
-            text.mark(1);
-            if (text.read() != BYTE_ORDER_MARK) {
-                text.reset();
-            }
+        try (BufferedReader text = SpreadsheetText.open(file::open)) {
             RowLimitReader limited = new RowLimitReader(text);
             CSVParser parser = FORMAT.parse(limited);
             for (CSVRecord row : parser) {
                 limited.rowLength = 0;
-                if (row.stream().anyMatch(value -> value.contains("\ufffd"))) {
-                    throw new CityImportException("encoding", parser.getCurrentLineNumber());
-                }
                 rows.add(String.valueOf(parser.getCurrentLineNumber()), () -> toEntity(row));
             }
+        } catch (CharacterCodingException | UncheckedIOException e) {
+            if (e instanceof CharacterCodingException || e.getCause() instanceof CharacterCodingException) {
+                throw new CityImportException("csv-encoding", "");
+            }
+            throw e;
         }
     }
 
@@ -49,6 +46,9 @@ record DeviceCsvReader(CityFile file, ImportRows rows) {
         if (!row.isConsistent()) {
             throw new CityImportException("columns", row.size());
         }
+        row.stream().filter(SpreadsheetText::isDamaged).findFirst().ifPresent(cell -> {
+            throw new CityImportException("damaged", cell);
+        });
         ColumnMapper columns = new ColumnMapper(name -> row.isMapped(name) ? row.get(name) : "");
         CityEntity entity = columns.toEntity(file.defaultType());
         Optional<Double> x = columns.number(CityVocabulary.LONGITUDE);

@@ -348,7 +348,7 @@ class CityImporterTest {
                 "unknown-crs", "a.json", withSystem(buildings, "EPSG:2435").getBytes(UTF_8));
         assertRefused(
                 "no-projection", "a.net.xml", NETWORK.replace("\"+proj", "\"!").getBytes(UTF_8));
-        assertRefused("encoding", "a.csv", "id,name\n1,路灯杆\n".getBytes("GBK"));
+        assertRefused("csv-encoding", "a.csv", "id,name\n1,Müller\n".getBytes("windows-1252"));
         assertRefused(
                 "unknown-crs",
                 "a.json",

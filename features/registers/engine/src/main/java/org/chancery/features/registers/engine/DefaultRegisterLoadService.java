@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.disclosure.DataRequest.Channel;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.registers.RegisterDeclaration;
@@ -51,8 +53,25 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
 
     @Override
     public Report check(Actor actor, String register, boolean update, List<Row> rows) {
-        return context.transactions()
-                .run(connection -> sum(plan(connection, requireCustodian(connection, actor, register), update, rows)));
+        return context.transactions().run(connection -> {
+            RegisterDeclaration declaration = requireCustodian(connection, actor, register);
+            return sum(plan(connection, declaration, update, withStandardKeys(declaration, rows)));
+        });
+    }
+
+    /** Gives each key the form in which an application would store it. */
+    private List<Row> withStandardKeys(RegisterDeclaration register, List<Row> rows) {
+        return register.field(register.key())
+                .flatMap(FormField::check)
+                .map(context.config().checks()::get)
+                .map(check -> rows.stream()
+                        .map(row -> {
+                            Map<String, String> cells = new HashMap<>(row.cells());
+                            cells.computeIfPresent(register.key(), (field, key) -> check.normalize(key));
+                            return new Row(row.line(), cells);
+                        })
+                        .toList())
+                .orElse(rows);
     }
 
     private List<RowPlanner.Plan> plan(
@@ -109,10 +128,11 @@ final class DefaultRegisterLoadService implements RegisterLoadService, AutoClose
     }
 
     @Override
-    public void stage(Actor actor, String id, List<Row> rows) {
+    public void stage(Actor actor, String id, List<Row> entered) {
         change(actor, id, (loads, load) -> {
             requireOwnDraft(actor, load);
             RegisterDeclaration register = requireCustodian(loads.connection(), actor, load.register());
+            List<Row> rows = withStandardKeys(register, entered);
             List<RowPlanner.Plan> plans = plan(loads.connection(), register, load.update(), rows);
             Report expected = load.expected().plus(sum(plans));
             if (expected.invalid() > 0) {

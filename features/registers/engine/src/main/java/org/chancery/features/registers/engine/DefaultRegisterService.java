@@ -39,6 +39,9 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
+    /** How long after its time a version may become visible, including the difference between the nodes' clocks. */
+    private static final Duration MAX_COMMIT_DELAY = Duration.ofMinutes(1);
+
     @Override
     public List<Register> list(Actor actor) {
         return context.transactions()
@@ -113,11 +116,21 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     public Optional<Entry> find(
             Actor actor, String register, String key, Optional<LocalDate> validOn, Optional<Instant> recordedBy) {
         LocalDate day = validOn.orElseGet(this::today);
-        return disclose(session -> read(
-                actor,
-                register,
-                (declared, entries) -> entries.find(storedKey(declared, key), day, recordedBy)
-                        .map(entry -> toEntry(entry, declared, actor, session, entry.key()))));
+        return disclose(session -> read(actor, register, (declared, entries) -> {
+            String stored = storedKey(declared, key);
+            recordedBy.ifPresent(moment -> requireSettled(moment, entries.findLatest(stored)));
+            return entries.find(stored, day, recordedBy)
+                    .map(entry -> toEntry(entry, declared, actor, session, entry.key()));
+        }));
+    }
+
+    /** An entry's versions are in the order of their times, so a later one shows that none is missing. */
+    private void requireSettled(Instant moment, Optional<EntryVersion> latest) {
+        if (moment.isAfter(context.clock().instant().minus(MAX_COMMIT_DELAY))
+                && latest.filter(version -> version.recordedAt().isAfter(moment))
+                        .isEmpty()) {
+            throw new EngineException.InvalidInput("recordedBy", "register.unsettled", Map.of());
+        }
     }
 
     @Override

@@ -106,7 +106,9 @@ record EntryFactory(
                 values,
                 personal,
                 declaration.open() ? "" : Base64.getEncoder().encodeToString(AesGcm.randomBytes(SALT_BYTES)),
-                now,
+                latest.map(EntryVersion::recordedAt)
+                        .filter(now::isBefore)
+                        .orElse(now), // a new leader's clock may be behind
                 source,
                 "");
         if (entry.documentText().getBytes(StandardCharsets.UTF_8).length > MAX_DOCUMENT_BYTES
