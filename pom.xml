@@ -52,6 +52,7 @@
     <zstd.version>1.5.7-4</zstd.version>
     <jsqlparser.version>5.4</jsqlparser.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
+    <lucene.version>10.6.0</lucene.version>
     <jsoup.version>1.22.2</jsoup.version>
     <json-schema.version>3.0.6</json-schema.version>
     <zxing.version>3.5.4</zxing.version>
@@ -205,6 +206,16 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-core</artifactId>
+        <version>${lucene.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-common</artifactId>
+        <version>${lucene.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jsoup</groupId>

@@ -63,6 +63,15 @@
       <artifactId>jsoup</artifactId>
     </dependency>
     <dependency>
+      <!-- Full-text search; Apache-2.0 -->
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-analysis-common</artifactId>
+    </dependency>
+    <dependency>
       <!-- Bounded caches; Apache-2.0 -->
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>

@@ -96,6 +96,14 @@ class NavigationMenuTest {
         assertThat(paths(Set.of(Role.ANALYST))).doesNotContain("cases");
     }
 
+    @Test
+    void citizenHasSixEntriesAndStartsAtTheFirst() {
+        assertThat(NavigationMenu.citizenItems(MODULES))
+                .extracting(NavigationItem::path)
+                .hasSize(6)
+                .startsWith(NavigationMenu.homePath(Set.of(Role.APPLICANT), MODULES));
+    }
+
     private static List<String> paths(Set<Role> roles) {
         return NavigationMenu.itemsFor(roles, MODULES).stream()
                 .map(NavigationItem::path)

@@ -39,6 +39,7 @@ class EveryRouteIT {
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
                 new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
                 new RouteCheck("founder", "join", "?case=" + sample.examined, ".notice"),
+                new RouteCheck("founder", "more", "", ".page-list a"),
                 new RouteCheck("founder", "notifications", "", ".told li"),
                 new RouteCheck("founder", "case", "/" + sample.registered, ".step-tracker"),
                 new RouteCheck("registrar", "", "", ".task-list a"),
@@ -97,6 +98,8 @@ class EveryRouteIT {
                 console,
                 List.of(
                         new RouteCheck(ANONYMOUS, "services", "", ".services a"),
+                        new RouteCheck(ANONYMOUS, "services", "?for=businesses", ".services a"),
+                        new RouteCheck(ANONYMOUS, "services", "?q=company", ".results a"),
                         new RouteCheck(ANONYMOUS, "services/est", "", "a.start"),
                         new RouteCheck(ANONYMOUS, "track", "", "#code"),
                         new RouteCheck(ANONYMOUS, "check", "", ".services a"),

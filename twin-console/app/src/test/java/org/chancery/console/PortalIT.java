@@ -44,6 +44,7 @@ class PortalIT {
     private static final List<String> PAGES = List.of(
             "services",
             "services?q=company",
+            "services?for=people",
             "services/est",
             "track",
             "check",
@@ -141,11 +142,11 @@ class PortalIT {
 
     @Test
     void servicesAreGroupedAndSearchedInEitherLanguage() throws Exception {
-        assertThat(page("services")
+        assertThat(page("services?for=businesses")
                         .select("section:has(a[href=services/est]) h2")
                         .text())
                 .isEqualTo("Business");
-        assertThat(page("services?by=life-event")
+        assertThat(page("services?for=businesses&by=life-event")
                         .select("section:has(a[href=services/est]) h2")
                         .text())
                 .isEqualTo("Starting a business");

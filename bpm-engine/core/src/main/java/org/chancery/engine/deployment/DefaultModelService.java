@@ -98,7 +98,13 @@ public final class DefaultModelService implements DeployedModels {
                 summaries.put(language, texts.getOrDefault("summary", ""));
             });
             return new Service(
-                    definition.getKey(), definition.getId(), definition.getVersion(), titles, summaries, form);
+                    definition.getKey(),
+                    definition.getId(),
+                    definition.getVersion(),
+                    titles,
+                    summaries,
+                    form,
+                    process.placement());
         });
     }
 

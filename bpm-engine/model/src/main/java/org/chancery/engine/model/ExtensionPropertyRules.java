@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.model.CataloguePlacement.Audience;
 import org.chancery.engine.api.model.TwinTopics;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
@@ -96,6 +97,16 @@ final class ExtensionPropertyRules {
                         processProperty(file, element, ProcessMetadataParser.PAYOUT)
                                 .filter(flag -> !flag.matches("true|false")))
                 .map(value -> finding(file, element, "model.assurance", Map.of("value", value)));
+    }
+
+    static Stream<Finding> checkPlacement(ParsedDeployment files, ModelFile file, Element element) {
+        return Stream.concat(
+                        processProperty(file, element, ProcessMetadataParser.AUDIENCE)
+                                .flatMap(codes -> BpmnDom.parseNames(codes).stream())
+                                .filter(code -> Audience.parse(code).isEmpty()),
+                        processProperty(file, element, ProcessMetadataParser.FEATURED)
+                                .filter(flag -> !flag.matches("true|false")))
+                .map(value -> finding(file, element, "model.placement", Map.of("value", value)));
     }
 
     /** Requires that the name and number which a process binds to an account are those that its clerks have seen. */

@@ -50,6 +50,7 @@ public final class ModelRuleChecker {
             ModelRule.eachElement(ExtensionPropertyRules::checkExchangedVariables),
             ModelRule.eachElement(ExtensionPropertyRules::checkRetention),
             ModelRule.eachElement(ExtensionPropertyRules::checkAssurance),
+            ModelRule.eachElement(ExtensionPropertyRules::checkPlacement),
             ModelRule.eachElement(ExtensionPropertyRules::checkBoundIdentity),
             ModelRule.eachElement(ExtensionPropertyRules::checkExOfficio),
             ModelRule.eachElement(ExtensionPropertyRules::checkTaskFlags),

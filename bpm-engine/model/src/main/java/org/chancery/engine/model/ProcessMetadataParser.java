@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AssuranceRequirement;
 import org.chancery.engine.api.account.UserAccount.AssuranceLevel;
+import org.chancery.engine.api.model.CataloguePlacement;
+import org.chancery.engine.api.model.CataloguePlacement.Audience;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.chancery.engine.model.graph.BpmnScope;
@@ -79,6 +81,12 @@ public final class ProcessMetadataParser implements ProcessParser {
 
     /** Extension property of the process, see {@link AssuranceRequirement#payout}. */
     static final String PAYOUT = "payout";
+
+    /** Extension property of the process: the codes of one or more {@link Audience}s. */
+    static final String AUDIENCE = "audience";
+
+    /** Extension property of the process, see {@link CataloguePlacement#featured}. */
+    static final String FEATURED = "featured";
 
     private static final int MAX_RETENTION_DAYS = 36_525;
 
@@ -186,7 +194,17 @@ public final class ProcessMetadataParser implements ProcessParser {
                         .toList(),
                 start.isEmpty() && declaresExOfficio(process),
                 start.isPresent() && BpmnDom.property(process, REVIEWS_APPEALS).equals(Optional.of("true")),
-                parseAssurance(process));
+                parseAssurance(process),
+                parsePlacement(process));
+    }
+
+    private static CataloguePlacement parsePlacement(Element process) {
+        Set<Audience> declared = parseKeys(BpmnDom.property(process, AUDIENCE).orElse("")).stream()
+                .flatMap(code -> Audience.parse(code).stream())
+                .collect(Collectors.toSet());
+        return new CataloguePlacement(
+                declared.isEmpty() ? Set.of(Audience.PEOPLE, Audience.BUSINESSES) : declared,
+                BpmnDom.property(process, FEATURED).equals(Optional.of("true")));
     }
 
     private static AssuranceRequirement parseAssurance(Element process) {

@@ -34,6 +34,8 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ProcessMetadataParser.REVIEWS_APPEALS,
             ProcessMetadataParser.ASSURANCE,
             ProcessMetadataParser.PAYOUT,
+            ProcessMetadataParser.AUDIENCE,
+            ProcessMetadataParser.FEATURED,
             ProcessMetadataParser.EX_OFFICIO);
     private static final Set<String> OF_WORKER = Set.of(
             ProcessMetadataParser.WORKER_INPUTS,

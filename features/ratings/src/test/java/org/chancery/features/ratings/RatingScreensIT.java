@@ -53,8 +53,8 @@ class RatingScreensIT {
         String number = RegistrationCaseFixture.createRefused(console).number();
         Page chinese = console.openAs("founder");
         Page english = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
-        assertThat(english.locator(".navigation a[href='transparency/ratings']"))
-                .hasText("Ratings");
+        english.locator(".navigation a[href=more]").click();
+        assertThat(english.locator(".page-list a[href='transparency/ratings']")).hasText("Ratings");
         english.navigate("case/" + number);
         english.getByText("Send rating").click();
         assertThat(english.locator(".own-rating")).containsText("Choose one of the five grades");

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.chancery.console.search.TextIndex;
 import org.chancery.console.shell.MessageBanner;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
@@ -92,6 +93,16 @@ public final class HtmlElements {
             control.attr("aria-describedby", control.id() + "-hint");
         }
         return field.appendChild(control);
+    }
+
+    /** Creates the form of a full-text search, which sends the parameter {@code q}. */
+    public static Element searchForm(String url, String label, String button, String query) {
+        Element box = input("search", "q", query)
+                .attr("type", "search")
+                .attr("maxlength", String.valueOf(TextIndex.MAX_QUERY_LENGTH));
+        return form(url, button, field(label, "", box))
+                .addClass("portal-search")
+                .attr("role", "search");
     }
 
     /** Creates a form that is sent with GET. */

@@ -75,6 +75,12 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             Map.entry(AUDITOR, "audit"),
             Map.entry(ADMINISTRATOR, "overview"));
 
+    /** The pages in the menu of a user who is only an applicant. {@link MoreView} lists their other pages. */
+    private static final List<String> CITIZEN_PATHS =
+            List.of("cases", PortalPaths.HOME, "notifications", "my-documents", "account");
+
+    private static final NavigationItem MORE = item("nav.more", MoreView.PATH, Group.WORK, "list", APPLICANT);
+
     private static final int MAX_SHORTCUTS = 9;
 
     private final LinkedHashMap<String, Anchor> links = new LinkedHashMap<>();
@@ -82,7 +88,32 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
     NavigationMenu(Set<Role> roles, List<ConsoleModule> modules) {
         addClassNames("navigation", "dense");
         setAriaLabel(getTranslation("nav.label"));
-        List<NavigationItem> shown = itemsFor(roles, modules);
+        if (isCitizen(roles)) {
+            UnorderedList list = new UnorderedList();
+            citizenItems(modules).forEach(item -> list.add(new ListItem(link(item))));
+            add(list);
+        } else {
+            addGroups(itemsFor(roles, modules));
+        }
+        links.forEach((path, link) ->
+                modules.forEach(module -> module.navigationBadge(path).ifPresent(link::add)));
+    }
+
+    private static boolean isCitizen(Set<Role> roles) {
+        return roles.equals(Set.of(APPLICANT));
+    }
+
+    static List<NavigationItem> citizenItems(List<ConsoleModule> modules) {
+        List<NavigationItem> all = itemsFor(Set.of(APPLICANT), modules);
+        return Stream.concat(
+                        CITIZEN_PATHS.stream()
+                                .flatMap(path ->
+                                        all.stream().filter(item -> item.path().equals(path))),
+                        Stream.of(MORE))
+                .toList();
+    }
+
+    private void addGroups(List<NavigationItem> shown) {
         shown.stream().map(NavigationItem::group).distinct().forEach(group -> {
             Paragraph name = new Paragraph(getTranslation("nav.group." + group));
             name.setId("nav-" + group);
@@ -91,8 +122,6 @@ class NavigationMenu extends Nav implements AfterNavigationObserver {
             shown.stream().filter(item -> item.group() == group).forEach(item -> list.add(new ListItem(link(item))));
             add(name, list);
         });
-        links.forEach((path, link) ->
-                modules.forEach(module -> module.navigationBadge(path).ifPresent(link::add)));
     }
 
     private static NavigationItem item(String key, String path, Group group, String icon, Role... roles) {

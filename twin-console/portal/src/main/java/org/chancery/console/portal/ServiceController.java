@@ -1,24 +1,17 @@
 package org.chancery.console.portal;
 
 import static org.chancery.console.page.HtmlElements.anchor;
-import static org.chancery.console.page.HtmlElements.element;
-import static org.chancery.console.page.HtmlElements.emptyState;
 import static org.chancery.console.page.HtmlElements.facts;
 import static org.chancery.console.page.HtmlElements.field;
-import static org.chancery.console.page.HtmlElements.form;
-import static org.chancery.console.page.HtmlElements.input;
 import static org.chancery.console.page.HtmlElements.list;
 import static org.chancery.console.page.HtmlElements.paragraph;
 import static org.chancery.console.page.HtmlElements.section;
 
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
-import java.text.Collator;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.chancery.console.page.HtmlPage;
 import org.chancery.console.page.PortalModule;
 import org.chancery.console.page.PortalRenderer;
@@ -28,7 +21,6 @@ import org.chancery.console.shell.PortalPaths;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.transparency.PublicCaseService;
-import org.jsoup.nodes.Element;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,80 +32,9 @@ import org.springframework.web.bind.annotation.RestController;
 @AnonymousAllowed
 record ServiceController(PortalRenderer portal, ServiceDirectory directory, ObjectProvider<PortalModule> modules) {
 
-    private static final int MAX_QUERY_LENGTH = 100;
-
     @GetMapping("/services")
     ResponseEntity<String> services(HttpServletRequest request) {
-        return portal.render(request, page -> {
-            String query = page.parameter("q")
-                    .substring(0, Math.min(page.parameter("q").length(), MAX_QUERY_LENGTH));
-            Element box = input("search", "q", query)
-                    .attr("type", "search")
-                    .attr("maxlength", String.valueOf(MAX_QUERY_LENGTH));
-            page.heading(page.t("portal.title"))
-                    .add(form(PortalPaths.HOME, page.t("portal.search"), field(page.t("portal.search.label"), "", box))
-                            .addClass("portal-search")
-                            .attr("role", "search"));
-            if (!query.isEmpty()) {
-                List<Listing> found = directory.search(query, page.locale());
-                page.add(section(
-                        page.t("portal.results", query),
-                        found.isEmpty() ? emptyState(page.t("portal.no-results")) : links(found)));
-                if (!found.isEmpty()) {
-                    return;
-                }
-            }
-            addGroups(page);
-        });
-    }
-
-    private void addGroups(HtmlPage page) {
-        List<Listing> all = directory.list(page.locale());
-        if (all.isEmpty()) {
-            page.add(emptyState(page.t("services.none")));
-            return;
-        }
-        boolean byEvent = page.parameter("by").equals("life-event");
-        page.add(element(
-                "div",
-                "chips",
-                anchor(PortalPaths.HOME, page.t("portal.by-topic")).attr("aria-current", String.valueOf(!byEvent)),
-                anchor(PortalPaths.HOME + "?by=life-event", page.t("portal.by-life-event"))
-                        .attr("aria-current", String.valueOf(byEvent))));
-        Map<String, List<Listing>> groups = new TreeMap<>(Collator.getInstance(page.locale()));
-        List<Listing> others = new ArrayList<>();
-        for (Listing listing : all) {
-            List<String> names =
-                    listing.values(byEvent ? "lifeEvents" : "topics").toList();
-            names.forEach(name ->
-                    groups.computeIfAbsent(name, any -> new ArrayList<>()).add(listing));
-            if (names.isEmpty()) {
-                others.add(listing);
-            }
-        }
-        groups.entrySet().stream()
-                .sorted(Comparator.comparingLong(group -> -countRecentCases(group.getValue())))
-                .forEach(group -> page.add(section(group.getKey(), links(group.getValue()))));
-        if (!others.isEmpty()) {
-            page.add(section(page.t("portal.other"), links(others)));
-        }
-    }
-
-    /** Returns the count of the most used service, so that what most people come for is listed first. */
-    private long countRecentCases(List<Listing> listings) {
-        return listings.stream()
-                .flatMap(listing -> directory.performance(listing).stream())
-                .mapToLong(performance -> performance.atLeast("cases"))
-                .max()
-                .orElse(0);
-    }
-
-    private static Element links(List<Listing> listings) {
-        return element("ul", "services")
-                .appendChildren(listings.stream()
-                        .map(listing ->
-                                element("li", "", anchor(listing.url(), listing.title()), paragraph(listing.summary())))
-                        .toList());
+        return portal.render(request, page -> new CataloguePageWriter(directory, page).write());
     }
 
     @GetMapping("/services/{key}")

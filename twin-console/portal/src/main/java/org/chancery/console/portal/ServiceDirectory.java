@@ -10,11 +10,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.page.FigureCache;
+import org.chancery.console.search.TextIndex;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
+import org.chancery.engine.api.model.CataloguePlacement;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.transparency.PublicCaseService;
@@ -27,9 +32,14 @@ import org.springframework.web.util.UriUtils;
 final class ServiceDirectory {
 
     private static final int MAX_GUIDES = 1_000;
+    private static final int MAX_RESULTS = 10;
 
     /** A service with its texts in one language. */
     record Listing(ModelService.Service service, String title, String summary, Map<String, String> texts) {
+
+        CataloguePlacement placement() {
+            return service.placement();
+        }
 
         String url() {
             return PortalPaths.HOME + "/" + UriUtils.encodePathSegment(service.key(), StandardCharsets.UTF_8);
@@ -58,6 +68,10 @@ final class ServiceDirectory {
     }
 
     private final LoadingCache<Locale, List<Listing>> listings;
+
+    /** The index of one set of process versions. */
+    private final LoadingCache<List<String>, TextIndex> indexes;
+
     private final LoadingCache<String, PublicCaseService.Guide> guides;
     private final FigureCache<Map<String, PublishedTotals>> performance;
 
@@ -72,6 +86,7 @@ final class ServiceDirectory {
                                 texts.get(service.definitionId(), locale)))
                         .sorted(Comparator.comparing(Listing::title, Collator.getInstance(locale)))
                         .toList());
+        indexes = Caffeine.newBuilder().maximumSize(1).build(versions -> createIndex(engine, texts));
         guides = Caffeine.newBuilder()
                 .maximumSize(MAX_GUIDES)
                 .build(id -> engine.service(PublicCaseService.class).guide(id));
@@ -90,38 +105,47 @@ final class ServiceDirectory {
                 .findFirst();
     }
 
-    /** Returns the services that match any word of the query, best first. */
-    List<Listing> search(String query, Locale locale) {
-        List<String> terms = terms(query, locale);
+    /** Returns the services that match a phrase in either language, best first. */
+    List<Listing> search(String phrase, Locale locale) {
+        List<String> versions = list(locale).stream()
+                .map(listing -> listing.service().definitionId())
+                .sorted()
+                .toList();
+        return indexes.get(versions).findBest(phrase, MAX_RESULTS).stream()
+                .flatMap(key -> find(key, locale).stream())
+                .toList();
+    }
+
+    private static TextIndex createIndex(Engine engine, ModelTextCache texts) {
+        TextIndex index = new TextIndex();
+        for (ModelService.Service service : engine.models().services()) {
+            Function<Set<String>, String> inBothLanguages =
+                    keys -> Stream.of(MessageBundles.CHINESE, MessageBundles.ENGLISH)
+                            .flatMap(locale -> texts.get(service.definitionId(), locale).entrySet().stream())
+                            .filter(text -> keys.contains(text.getKey()))
+                            .map(Map.Entry::getValue)
+                            .collect(Collectors.joining(", "));
+            index.put(
+                    service.key(),
+                    String.join(", ", service.titles().values()) + ", " + inBothLanguages.apply(Set.of("keywords")),
+                    inBothLanguages.apply(Set.of("summary", "topics", "lifeEvents")));
+        }
+        return index;
+    }
+
+    /** Returns the services for the public that have the most cases, and after them the featured ones. */
+    List<Listing> listMostUsed(Locale locale, int limit) {
         return list(locale).stream()
-                .map(listing -> Map.entry(listing, score(listing, terms, locale)))
-                .filter(scored -> scored.getValue() > 0)
-                .sorted(Map.Entry.<Listing, Long>comparingByValue().reversed())
-                .map(Map.Entry::getKey)
+                .filter(listing -> !listing.placement().isForGovernmentOnly())
+                .filter(listing -> listing.placement().featured() || countRecentCases(listing) > 0)
+                .sorted(Comparator.comparingLong(this::countRecentCases).reversed())
+                .limit(limit)
                 .toList();
     }
 
-    /** Chinese has no spaces, so each pair of characters is a term. Words of one or two letters are ignored. */
-    private static List<String> terms(String query, Locale locale) {
-        return Stream.of(query.toLowerCase(locale).split("[^\\p{L}\\p{N}]+"))
-                .flatMap(word -> word.matches(".*\\p{IsHan}.*")
-                        ? IntStream.range(0, Math.max(1, word.length() - 1))
-                                .mapToObj(at -> word.substring(at, Math.min(word.length(), at + 2)))
-                        : Stream.of(word.replaceFirst("(?<=...)s$", "")).filter(stem -> stem.length() > 2))
-                .distinct()
-                .toList();
-    }
-
-    private static long score(Listing listing, List<String> terms, Locale locale) {
-        String names = (listing.title() + " " + listing.text("keywords").orElse("")).toLowerCase(locale);
-        String others = String.join(
-                        " ",
-                        listing.summary(),
-                        listing.text("topics").orElse(""),
-                        listing.text("lifeEvents").orElse(""))
-                .toLowerCase(locale);
-        return 3 * terms.stream().filter(names::contains).count()
-                + terms.stream().filter(others::contains).count();
+    /** Returns the published lower bound, so that the order of a list reveals no more than the totals do. */
+    long countRecentCases(Listing listing) {
+        return performance(listing).map(totals -> totals.atLeast("cases")).orElse(0L);
     }
 
     PublicCaseService.Guide guide(Listing listing) {

@@ -111,7 +111,8 @@ public interface ModelService {
             int version,
             Map<String, String> titles,
             Map<String, String> summaries,
-            String startForm) {}
+            String startForm,
+            CataloguePlacement placement) {}
 
     /** A deployed process version. {@code sha256} is the base64url hash of its BPMN file, as in records. */
     record Version(

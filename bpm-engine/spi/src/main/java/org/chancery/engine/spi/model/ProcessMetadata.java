@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.account.AssuranceRequirement;
+import org.chancery.engine.api.model.CataloguePlacement;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormSchema;
@@ -42,6 +43,7 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param exOfficio whether the office starts cases on its own initiative
  * @param reviewsAppeals whether its cases are appeals against the decisions of other services
  * @param assurance what it demands of its applicant and parties
+ * @param placement where the portal lists it
  */
 public record ProcessMetadata(
         Optional<String> startForm,
@@ -70,7 +72,8 @@ public record ProcessMetadata(
         List<String> legalBasis,
         boolean exOfficio,
         boolean reviewsAppeals,
-        AssuranceRequirement assurance) {
+        AssuranceRequirement assurance,
+        CataloguePlacement placement) {
 
     /** A sequence flow between two elements. */
     public record Flow(String id, String source, String target) {}

@@ -1,0 +1,2 @@
+/** Searches public texts in Chinese and English. */
+package org.chancery.console.search;
