@@ -61,6 +61,12 @@ class RegisterChangesTest {
     }
 
     @Test
+    void visitorsCannotFollowIt() {
+        assertThatThrownBy(() -> node.registers().publicChanges(PARCELS, ""))
+                .isInstanceOf(EngineException.NotFound.class);
+    }
+
+    @Test
     void eachChangeIsReportedOnceWithoutPersonalValues() {
         node.file("create", "A-1", "size", 1, "name", "马示例");
         node.file("create", "A-2", "size", 1);

@@ -84,6 +84,24 @@ class RegisterDeploymentTest {
         assertThat(deploy(declaring(from, to))).containsExactly(code);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            closed | "title":"street"
+            open   | "title":"owner"
+            open   | "title":"area"
+            open   | "title":"street","column":["area"]
+            open   | "title":"street","columns":["owner"]
+            open   | "title":"street","fields":"area"
+            open   | "title":"street","amounts":["street"]
+            open   | "title":"street","actions":[{"service":"elsewhere"}]
+            open   | "title":"street","actions":[{"service":"create","until":"area"}]
+            open   | "title":"street","actions":[{"service":"create","when":"owner != null"}]
+            """)
+    void noticeShowsOnlyPublicFieldsOfAnOpenRegister(String visibility, String notice) {
+        assertThat(deploy(declaring("\"closed\"", "\"%s\",\"notice\":{%s}".formatted(visibility, notice))))
+                .contains("declaration.notice");
+    }
+
     @Test
     void registerWithEntriesCannotBeRemovedOrTakenOver() {
         ModelFiles without = ParcelPack.withProcesses(ParcelPack.process("create", false, "wait"));

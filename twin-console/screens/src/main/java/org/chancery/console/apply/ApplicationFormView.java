@@ -46,6 +46,7 @@ public class ApplicationFormView extends AbstractConsoleView
     /** The query parameter that names the case whose answers fill the form. */
     private static final String AGAIN_PARAMETER = "again";
 
+    private static final int MAX_LINKED_KEY_LENGTH = 128;
     private static final String DRAFT_STEP = "$step";
     private static final String DRAFT_EARLIER_CASE = "$earlierCase";
 
@@ -80,7 +81,7 @@ public class ApplicationFormView extends AbstractConsoleView
         if (location == null || !location.getPathWithQueryParameters().equals(anyStep.getPathWithQueryParameters())) {
             submitter = ApplicationSubmitter.of(engine, event, key);
             earlierCase = parameters.getSingleParameter(AGAIN_PARAMETER).filter(number -> submitter.isForSelf());
-            open(key);
+            open(key, parameters);
             location = anyStep;
         }
         form.showStep(parameters
@@ -90,7 +91,7 @@ public class ApplicationFormView extends AbstractConsoleView
                 .orElse(firstStep));
     }
 
-    private void open(String key) {
+    private void open(String key, QueryParameters parameters) {
         service = engine.models().services().stream()
                 .filter(offered -> offered.key().equals(key))
                 .findFirst()
@@ -99,10 +100,13 @@ public class ApplicationFormView extends AbstractConsoleView
         setPageTitle(title);
         steps = new ApplicationSteps(
                 engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
+        Map<String, String> linked = findLinkedEntry(parameters);
         Optional<ApplicationDraftService.Draft> draft = findDraft()
+                .filter(saved -> saved.values().entrySet().containsAll(linked.entrySet()))
                 .filter(saved -> earlierCase.isEmpty()
                         || earlierCase.get().equals(saved.values().get(DRAFT_EARLIER_CASE)));
         Map<String, Object> values = AccountPrefill.fill(steps.schema(), submitter.accountValues());
+        values.putAll(linked);
         earlierCase.ifPresent(
                 number -> values.putAll(steps.withoutFiles(appeals().answers(CurrentUser.actor(), number))));
         draft.ifPresent(saved -> values.putAll(saved.values()));
@@ -128,6 +132,19 @@ public class ApplicationFormView extends AbstractConsoleView
         } catch (EngineException.NotPermitted ineligible) {
             add(errors.banner(ineligible, getLocale()));
         }
+    }
+
+    /**
+     * Returns the parameter {@code key} as the value of the first field that looks up the parameter {@code register}.
+     * Anyone can send a link, so it fills no other field.
+     */
+    private Map<String, String> findLinkedEntry(QueryParameters parameters) {
+        Optional<String> register = parameters.getSingleParameter("register").filter(name -> !name.isEmpty());
+        return parameters
+                .getSingleParameter("key")
+                .filter(key -> key.length() <= MAX_LINKED_KEY_LENGTH)
+                .flatMap(key -> register.flatMap(steps::findLookupField).map(field -> Map.of(field, key)))
+                .orElse(Map.of());
     }
 
     @Override

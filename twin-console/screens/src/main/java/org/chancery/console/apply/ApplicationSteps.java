@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -93,6 +94,16 @@ final class ApplicationSteps {
                 .filter(field -> field.path("type").asString("").equals("filepicker"))
                 .forEach(field -> kept.remove(key(field)));
         return kept;
+    }
+
+    /** Returns the key of the first editable field whose value is looked up in the source. */
+    Optional<String> findLookupField(String source) {
+        return fieldsOf(schema)
+                .filter(field ->
+                        field.path("properties").path("lookup").asString("").equals(source)
+                                && !field.path("readonly").booleanValue(false))
+                .map(ApplicationSteps::key)
+                .findFirst();
     }
 
     static String key(JsonNode field) {

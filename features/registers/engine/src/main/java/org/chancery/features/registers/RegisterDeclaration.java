@@ -22,6 +22,7 @@ import org.chancery.engine.spi.form.FormField;
  * @param twoPersonRule whether a case may change an entry only after two members of staff have worked on it
  * @param invariants FEEL conditions by name, which every version must meet
  * @param payee present if its entries are verified payees, which no single person can change
+ * @param notice present if the portal shows its entries as public notices
  */
 public record RegisterDeclaration(
         String name,
@@ -38,7 +39,8 @@ public record RegisterDeclaration(
         boolean twoPersonRule,
         SortedMap<String, String> invariants,
         List<DocumentType> documents,
-        Optional<PayeeFields> payee) {
+        Optional<PayeeFields> payee,
+        Optional<NoticeDesign> notice) {
 
     /** The text fields with the holder's name, the account number, and the bank's clearing number or BIC. */
     public record PayeeFields(String name, String account, String bank) {}

@@ -2,6 +2,7 @@ package org.chancery.features.registers;
 
 import static org.chancery.engine.api.Permission.Check.NODE;
 import static org.chancery.engine.api.Permission.Check.OBJECT;
+import static org.chancery.engine.api.Permission.Check.PUBLIC;
 import static org.chancery.engine.api.Permission.Check.SELF;
 import static org.chancery.engine.api.Permission.Check.TWIN;
 
@@ -86,6 +87,10 @@ public interface RegisterService {
      */
     @Permission(TWIN)
     Changes changes(Actor actor, String register, String after);
+
+    /** Like {@link #changes}, for a register that anyone may read. */
+    @Permission(PUBLIC)
+    Changes publicChanges(String register, String after);
 
     /**
      * Returns today's values of an entry to another department, as far as the register's access policy allows.

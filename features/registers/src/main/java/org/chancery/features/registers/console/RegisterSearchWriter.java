@@ -39,6 +39,10 @@ final class RegisterSearchWriter extends RegisterPageWriter {
         if (register.custodian()) {
             page.add(paragraph(anchor(url("/loads"), t("registers.loads.title"))));
         }
+        if (declaration.notice().isPresent()) {
+            page.add(paragraph(anchor(NoticeController.ROOT + "/" + declaration.name(), t("public-notices.full-text"))
+                    .attr("router-ignore", true)));
+        }
         if (declaration.personal()) {
             return;
         }

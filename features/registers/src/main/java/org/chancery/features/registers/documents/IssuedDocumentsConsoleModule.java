@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.chancery.console.delivery.PdfTypesetter;
+import org.chancery.console.page.PublicAddress;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
@@ -17,7 +18,6 @@ import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
 /** Adds issued documents to the case page and the menu, and renders them. */
 @Configuration(proxyBeanMethods = false)
@@ -55,13 +55,9 @@ record IssuedDocumentsConsoleModule(
 
     byte[] toPdf(Actor user, String code, VaadinRequest request) throws InterruptedException {
         IssuedDocument document = documents().get(user, code);
-        String publicUrl = settings.getProperty("chancery.mail.console", "");
-        String base = publicUrl.isBlank()
-                ? ServletUriComponentsBuilder.fromContextPath((VaadinServletRequest) request)
-                        .toUriString()
-                : publicUrl.replaceAll("/+$", "");
+        String base = PublicAddress.of(settings, (VaadinServletRequest) request);
         return typesetter.render(
                 new DocumentPageWriter(word(document, MessageBundles.CHINESE), word(document, MessageBundles.ENGLISH))
-                        .write(base + "/" + DocumentCheckController.PATH + "/" + code));
+                        .write(base + DocumentCheckController.PATH + "/" + code));
     }
 }

@@ -41,6 +41,7 @@ class RegisterFormatterTest {
                         false,
                         new TreeMap<>(),
                         List.of(),
+                        Optional.empty(),
                         Optional.empty()),
                 Map.of("option.colours.b", "Black", "field.dose", "Dose"),
                 key -> messages.getTranslation(key, Locale.ENGLISH));

@@ -53,7 +53,8 @@ final class DeclarationParser {
             "twoPersonRule",
             "invariants",
             "documents",
-            "payee");
+            "payee",
+            "notice");
 
     private DeclarationParser() {}
 
@@ -100,7 +101,9 @@ final class DeclarationParser {
                 rules.path("twoPersonRule").booleanValue(false),
                 conditions(rules, "invariants"),
                 documents(rules.path("documents"), form),
-                payee(rules.path("payee"), form));
+                payee(rules.path("payee"), form),
+                rules.optional("notice").map(new NoticeDesignParser(form)::parse));
+        require(declaration.notice().isEmpty() || declaration.open(), NoticeDesignParser.ERROR, "visibility");
         validate(declaration);
         require(
                 !rules.has("subjectAccess") || rules.get("subjectAccess").isBoolean() && declaration.listsPeople(),

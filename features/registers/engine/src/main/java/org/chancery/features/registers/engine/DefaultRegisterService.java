@@ -172,6 +172,12 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     }
 
     @Override
+    public Changes publicChanges(String register, String after) {
+        context.transactions().run(connection -> requireVisible(connection, ANONYMOUS, register));
+        return changes(ANONYMOUS, register, after);
+    }
+
+    @Override
     public Answer request(
             Actor actor, String register, String key, Set<String> fields, String purpose, String justification) {
         return request(DataRequest.Reader.ofRequester(actor), register, key, fields, purpose, justification);

@@ -70,6 +70,10 @@ final class RegisterDeployer {
                     .filter(check -> !pack.fieldChecks().containsKey(check))
                     .forEach(check -> findings.add(new Finding(
                             name + RegisterDeclaration.SUFFIX, "", "form.unknown-check", Map.of("check", check))));
+            next.declaration().notice().stream()
+                    .flatMap(notice -> notice.actions().stream())
+                    .filter(action -> !pack.processes().contains(action.service()))
+                    .forEach(action -> report(name, NoticeDesignParser.ERROR, action.service()));
             deployed.find(name).ifPresent(current -> checkMigration(current, next));
         });
         removed().stream()

@@ -1,0 +1,279 @@
+package org.chancery.distribution;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVRecord;
+import org.chancery.console.ConsoleFixture;
+import org.chancery.console.ScreenChecker;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.features.registers.CsvLoader;
+import org.chancery.features.registers.RegisterLoadService;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.io.ClassPathResource;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+
+/** Uses the catalogue and the public notices with every shipped pack installed. */
+@Requires({Tool.CHROMIUM, Tool.NODE})
+@Tag(Suite.BROWSER)
+class PublicPortalIT {
+
+    private static final int PHONE_WIDTH = 390;
+    private static final int PHONE_HEIGHT = 844;
+    private static final String TENDERS = "transparency/notices/tenders";
+    private static final String POLICIES = "transparency/notices/policies";
+    private static final String ATOM = "http://www.w3.org/2005/Atom";
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+
+    private static ConsoleFixture console;
+
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+
+    @BeforeAll
+    static void start(@TempDir Path data) throws IOException {
+        console = new ConsoleFixture(data);
+        ConsoleFixture.awaitWritable(console.bean(Engine.class));
+        String future = "2099-01-05";
+        load("trading", "tenders", """
+                tenderNumber,project,purchaser,stage,closesOn,estimate,deposit,documentsAt,objectionsUntil,openObjections,upheldObjections
+                ZB-OPEN,Poplar Bridge,Roads Office,open,%1$s,5000000,100000,https://tenders.example/1,,0,0
+                ZB-LATE,Poplar School,Schools Office,open,2020-01-06,800000.5,1000,javascript:alert(1),,0,0
+                ZB-WON,=Sewer <b>& drains,Water Office,candidate,2020-01-06,900000,1000,Counter 3,%1$s,0,0
+                """.formatted(future));
+        load(
+                "policy",
+                "policies",
+                IntStream.range(0, 30)
+                        .mapToObj(i -> "ZC-%d,%s,市政府,%d号,https://policy.example/%1$d,%s\n"
+                                .formatted(i, i == 7 ? "生活垃圾管理办法" : "养犬管理办法", i, "a".repeat(64)))
+                        .collect(Collectors.joining(
+                                "", "policyNumber,policyTitle,issuer,documentNumber,address,fileHash\n", "")));
+    }
+
+    private static void load(String custodian, String register, String csv) throws IOException {
+        Engine engine = console.bean(Engine.class);
+        Actor first = new Actor("p-first", custodian, Set.of(Actor.Role.CLERK), Set.of(custodian));
+        Actor second = new Actor("p-second", custodian, Set.of(Actor.Role.CLERK), Set.of(custodian));
+        CsvLoader.Outcome outcome = new CsvLoader(engine, first, register, false, rows -> {})
+                .propose("notices.csv", () -> new ByteArrayInputStream(csv.getBytes(UTF_8)));
+        assertThat(outcome.report().problems()).isEmpty();
+        String load = outcome.load().orElseThrow();
+        RegisterLoadService loads = engine.service(RegisterLoadService.class);
+        loads.approve(second, load);
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> loads.get(first, load).state() == RegisterLoadService.State.DONE);
+    }
+
+    @AfterEach
+    void nothingWentWrong() {
+        console.closePages();
+        assertThat(screens.findings()).isEmpty();
+        assertThat(console.browserErrors).isEmpty();
+    }
+
+    @AfterAll
+    static void stop() {
+        console.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void homePageFitsThreePhoneScreensAndLeadsToEachTopic(String language) {
+        Page page = console.openAnonymous(language, ColorScheme.LIGHT, PHONE_WIDTH, PHONE_HEIGHT);
+        page.navigate("services");
+
+        assertThat((int) page.evaluate("document.documentElement.scrollHeight")).isLessThanOrEqualTo(3 * PHONE_HEIGHT);
+        assertThat(page.locator(".services a")).hasCount(5);
+        screens.check(page, "catalogue-home", language);
+
+        String topic = page.locator(".topics a").last().textContent();
+        page.locator(".topics a").last().click();
+        assertThat(page.locator(":target h2")).hasText(topic);
+        screens.check(page, "catalogue-businesses", language);
+    }
+
+    @Test
+    void everyServiceIsListedAndThoseOfStaffAreApart() throws Exception {
+        List<String> forThePublic = List.of("", "?for=people", "?for=businesses").stream()
+                .flatMap(query -> links(page("services" + query)).stream())
+                .toList();
+        List<String> forStaff = links(page("services?for=government"));
+
+        assertThat(forStaff).contains("services/identity-keys-batch").doesNotContainAnyElementsOf(forThePublic);
+        assertThat(console.bean(Engine.class).models().services())
+                .extracting(service -> "services/" + service.key())
+                .allMatch(url -> forThePublic.contains(url) || forStaff.contains(url));
+    }
+
+    @Test
+    void searchUnderstandsBothLanguagesOnEitherPage() {
+        assertThat(links(page("services?q=" + encode("报税")))).startsWith("services/tax-audit");
+        assertThat(links(page("services?q=" + encode("买房")))).contains("services/provident-fund");
+        assertThat(links(page("services?language=zh&q=" + encode("selling my flat"))))
+                .startsWith("services/property-transfer");
+    }
+
+    /** The phrases were collected after the keywords were written. Do not copy them into a pack. */
+    @Test
+    void mostEverydayPhrasesFindTheirServiceAmongTheFirstThree() throws IOException {
+        List<String> rows = new ClassPathResource("search-phrases.txt", getClass())
+                .getContentAsString(UTF_8)
+                .lines()
+                .toList();
+
+        List<String> missed = rows.stream()
+                .filter(row -> links(page("services?q=" + encode(row.split("\\|")[0]))).stream()
+                        .limit(3)
+                        .noneMatch(("services/" + row.split("\\|")[1])::equals))
+                .toList();
+
+        assertThat(rows).hasSize(40);
+        assertThat(missed).hasSizeLessThanOrEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void citizenFindsTheirOtherPagesUnderMore(String language) {
+        Page page = console.openAs("founder", language, ColorScheme.LIGHT, 1280, 800);
+        assertThat(page.locator(".navigation a")).hasCount(6);
+
+        page.locator(".navigation a[href=more]").click();
+
+        assertThat(page.locator(".page-list a[href=ledger]")).isVisible();
+        screens.check(page, "more", language);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void bidderGoesFromANoticeToAFormThatKnowsTheTender(String language) {
+        Page page = console.openAnonymous(language, ColorScheme.LIGHT, PHONE_WIDTH, PHONE_HEIGHT);
+        page.navigate("transparency");
+        page.locator("a[href='transparency/notices']").click();
+        page.locator("a[href='" + TENDERS + "']").click();
+        page.locator("#search").fill("poplar");
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".public-notices li")).hasCount(2);
+        assertThat(page.locator(".public-notices")).containsText("5,000,000.00");
+        screens.check(page, "notice-list", language);
+
+        page.getByText("Poplar Bridge").click();
+        assertThat(page.locator("h1")).hasText("Poplar Bridge");
+        assertThat(page.locator("dd a")).hasAttribute("href", "https://tenders.example/1");
+        screens.check(page, "notice", language);
+
+        page.locator(".notice-action a").click();
+        page.locator(".personas [value=founder]").click();
+        assertThat(page.locator("input[id*=c-tenderNumber]")).hasValue("ZB-OPEN");
+    }
+
+    @Test
+    void actionIsOfferedOnlyAtItsStageAndUntilItsDay() {
+        Document late = page(TENDERS + "/notice?key=ZB-LATE");
+        assertThat(late.select(".notice-action, dd a")).isEmpty();
+        assertThat(late.select("dd").eachText()).contains("800,000.50", "Monday 6 January 2020");
+        assertThat(page(TENDERS + "/notice?key=ZB-WON")
+                        .select(".notice-action a")
+                        .eachAttr("href"))
+                .containsExactly("apply/form/tender-objection?register=tenders&key=ZB-WON");
+    }
+
+    @Test
+    void chineseWordIsFoundInsideATitleAndItsProofIsOneClickAway() {
+        Document found = page(POLICIES + "?q=" + encode("垃圾"));
+        assertThat(found.select(".public-notices h2").eachText()).containsExactly("生活垃圾管理办法");
+
+        Document notice = page(found.select(".public-notices a").attr("href"));
+        assertThat(page(notice.select("a:contains(History and proof)").attr("href"))
+                        .text())
+                .contains("Download the extract");
+        assertThat(page(POLICIES).select(".public-notices li")).hasSize(20);
+        assertThat(page(POLICIES + "?page=2").select(".public-notices li")).hasSize(10);
+    }
+
+    @Test
+    void csvHasPlainNumbersAndNoFormula() throws IOException {
+        List<CSVRecord> rows = CSVFormat.RFC4180
+                .parse(new StringReader(
+                        get(TENDERS + "/list.csv?q=sewer").body().substring(1)))
+                .getRecords();
+
+        assertThat(rows).hasSize(2);
+        assertThat(rows.getLast().toList()).contains("ZB-WON", "'=Sewer <b>& drains", "900000", "2020-01-06");
+    }
+
+    @Test
+    void feedIsWellFormedAndLinksToItsNotices() throws Exception {
+        HttpResponse<String> feed = get(TENDERS + "/feed.atom?q=sewer");
+        NodeList entries = DocumentBuilderFactory.newDefaultNSInstance()
+                .newDocumentBuilder()
+                .parse(new InputSource(new StringReader(feed.body())))
+                .getElementsByTagNameNS(ATOM, "entry");
+
+        assertThat(feed.headers().firstValue("Content-Type").orElseThrow()).startsWith("application/atom+xml");
+        assertThat(entries.getLength()).isEqualTo(1);
+        assertThat(entries.item(0).getTextContent())
+                .contains("=Sewer <b>& drains", TENDERS + "/notice?key=ZB-WON#version-1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/notice?key=1", "/list.csv", "/feed.atom"})
+    void otherRegistersHaveNoNotices(String path) {
+        for (String register : List.of("land-rights", "streets", "none")) {
+            assertThat(get("transparency/notices/" + register + path).statusCode())
+                    .isEqualTo(404);
+        }
+    }
+
+    private static List<String> links(Document page) {
+        return page.select(".services a").eachAttr("href");
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, UTF_8);
+    }
+
+    private static Document page(String path) {
+        return Jsoup.parse(get(path).body());
+    }
+
+    private static HttpResponse<String> get(String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(console.address() + path))
+                .header("Accept-Language", "en-GB")
+                .build();
+        return CLIENT.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+    }
+}

@@ -1,0 +1,178 @@
+package org.chancery.features.registers.console;
+
+import static org.chancery.console.page.HtmlElements.anchor;
+import static org.chancery.console.page.HtmlElements.element;
+import static org.chancery.console.page.HtmlElements.emptyState;
+import static org.chancery.console.page.HtmlElements.facts;
+import static org.chancery.console.page.HtmlElements.notice;
+import static org.chancery.console.page.HtmlElements.paragraph;
+import static org.chancery.console.page.HtmlElements.searchForm;
+import static org.chancery.features.registers.RegisterService.ANONYMOUS;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.HtmlTable;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.engine.api.EngineException;
+import org.chancery.features.registers.NoticeDesign;
+import org.chancery.features.registers.RegisterService;
+import org.chancery.features.registers.RegisterService.Entry;
+import org.jsoup.nodes.Element;
+
+/** Writes the list of a register's public notices, or one of them. */
+record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate today) {
+
+    private static final int PAGE_SIZE = 20;
+
+    /** The parameter {@code page} counts from 1. */
+    void writeList(String query, NoticeIndex.Results found) {
+        page.back(NoticeController.ROOT, page.t("public-notices.title"))
+                .heading(formatter.register().title())
+                .lead(publisher())
+                .add(searchForm(
+                        formatter.listUrl(""), page.t("public-notices.search"), page.t("registers.search"), query));
+        List<Entry> notices = found.notices();
+        if (notices.isEmpty()) {
+            page.add(emptyState(page.t(query.isEmpty() ? "public-notices.none" : "public-notices.no-match")));
+        } else {
+            page.add(paragraph(
+                    found.exact() ? page.t("public-notices.count", notices.size()) : page.t("public-notices.closest")));
+            addPage(query, notices);
+        }
+        if (!found.complete()) {
+            page.add(paragraph(anchor(registerUrl(), page.t("public-notices.older", NoticeController.MAX_NOTICES))));
+        }
+        page.add(element(
+                "p",
+                "pager",
+                anchor(formatter.listUrl("/list.csv", "q", query), page.t("public-notices.csv")),
+                anchor(
+                        formatter.listUrl(
+                                "/feed.atom",
+                                "q",
+                                query,
+                                "language",
+                                page.locale().getLanguage()),
+                        page.t("public-notices.feed"))));
+    }
+
+    private void addPage(String query, List<Entry> notices) {
+        int last = Math.ceilDiv(notices.size(), PAGE_SIZE);
+        String requested = page.parameter("page");
+        int number = requested.matches("[1-9]\\d{0,5}") ? Math.min(last, Integer.parseInt(requested)) : 1;
+        Element list = element("ul", "public-notices");
+        notices.stream()
+                .skip((number - 1L) * PAGE_SIZE)
+                .limit(PAGE_SIZE)
+                .forEach(notice -> list.appendChild(item(notice)));
+        Element pager = element("div", "pager");
+        if (number > 1) {
+            pager.appendChild(
+                    anchor(formatter.listUrl("", "q", query, "page", number - 1), page.t("registers.previous-page")));
+        }
+        if (number < last) {
+            pager.appendChild(
+                    anchor(formatter.listUrl("", "q", query, "page", number + 1), page.t("registers.next-page")));
+        }
+        page.add(list, pager);
+    }
+
+    private Element item(Entry notice) {
+        Element item = element("li", "", element("h2", "", anchor(formatter.url(notice), formatter.title(notice))));
+        formatter.state(notice, today).ifPresent(state -> item.appendChild(element("p", "notice-title", state)));
+        return item.appendChild(facts(formatter.facts(notice, formatter.design().columns()).stream()
+                        .map(fact -> Map.entry(fact.getKey(), HtmlTable.abbreviate(fact.getValue())))
+                        .toList())
+                .attr("class", "columns"));
+    }
+
+    /** @throws EngineException.NotFound if the register has never had the key */
+    void writeNotice(String key) {
+        RegisterService registers = formatter.context().registers();
+        List<Entry> versions = RegisterEntryWriter.isKey(key)
+                ? registers.history(ANONYMOUS, registerName(), key, Integer.MAX_VALUE)
+                : List.of();
+        if (versions.isEmpty()) {
+            throw new EngineException.NotFound("entry", "");
+        }
+        Entry notice = registers.findPublic(ANONYMOUS, registerName(), key).orElse(versions.getFirst());
+        page.back(formatter.listUrl(""), formatter.register().title())
+                .heading(formatter.title(notice))
+                .lead(publisher());
+        Optional<String> state = formatter.state(notice, today);
+        state.ifPresentOrElse(
+                text -> page.add(notice(MessageBanner.Kind.NOTE, text, "")),
+                () -> formatter.design().actions().forEach(action -> addAction(action, notice)));
+        versions.stream()
+                .filter(later -> later.version() > notice.version())
+                .min(Comparator.comparing(Entry::validFrom))
+                .ifPresent(next -> page.add(paragraph(anchor(
+                        entryUrl(key, next.validFrom()),
+                        page.t(
+                                next.closed() ? "registers.closed-from" : "registers.upcoming",
+                                formatter.date(next.validFrom()))))));
+        page.add(details(notice), paragraph(anchor(entryUrl(key, ""), page.t("public-notices.proof"))));
+    }
+
+    private void addAction(NoticeDesign.Action action, Entry notice) {
+        if (!action.isOffered(notice.values(), today)) {
+            return;
+        }
+        formatter.context().engine().models().services().stream()
+                .filter(service -> service.key().equals(action.service()))
+                .forEach(service -> {
+                    String url = RegisterPageWriter.withQuery(
+                            "apply/form/" + service.key(), "register", registerName(), "key", notice.key());
+                    Element offer = element(
+                            "div",
+                            "notice-action",
+                            anchor(url, ModelTextCache.localize(service.titles(), page.locale()))
+                                    .attr("class", "action primary"));
+                    formatter
+                            .facts(notice, action.until().stream().toList())
+                            .forEach(until -> offer.appendChild(
+                                    paragraph(page.t("list.member", until.getKey(), until.getValue()))));
+                    page.add(offer);
+                });
+    }
+
+    private Element details(Entry notice) {
+        Element details = facts(List.of());
+        for (String field : formatter.design().fields()) {
+            String value = formatter.value(notice, field);
+            if (!value.isEmpty()) {
+                Element row = details.appendElement("div");
+                row.appendElement("dt").text(formatter.register().label(field));
+                row.appendChild(
+                        formatter.design().links().contains(field) && value.matches("https://[\\w.:-]+([/?#]\\S*)?")
+                                ? element("dd", "", anchor(value, value).attr("rel", "noreferrer"))
+                                : element("dd", "", value));
+            }
+        }
+        return details;
+    }
+
+    private String publisher() {
+        return page.t(
+                "public-notices.publisher",
+                page.departmentName(formatter.register().declaration().custodian()));
+    }
+
+    private String registerName() {
+        return formatter.register().declaration().name();
+    }
+
+    private String registerUrl() {
+        return PublicRegisterController.ROOT + "/" + registerName();
+    }
+
+    /** @param day empty for today */
+    private String entryUrl(String key, Object day) {
+        return RegisterPageWriter.withQuery(registerUrl() + "/entry", "key", key, "on", day);
+    }
+}
