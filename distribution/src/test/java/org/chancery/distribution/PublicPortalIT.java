@@ -201,6 +201,36 @@ class PublicPortalIT {
     }
 
     @Test
+    void linkToAnotherTenderLeavesASavedBidAlone() {
+        Page page = console.openAs("buyer", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("apply/form/tender-bid?register=tenders&key=ZB-LATE");
+        page.locator("input[id*=c-contactName]").fill("Lin");
+        page.locator("#save-draft").click();
+        page.waitForURL("**/cases");
+
+        page.navigate("apply/form/tender-bid?register=tenders&key=ZB-OPEN");
+
+        assertThat(page.locator("input[id*=c-tenderNumber]")).hasValue("ZB-OPEN");
+        assertThat(page.getByText("You have saved another application")).isVisible();
+        assertThat(page.locator("#save-draft")).hasCount(0);
+        screens.check(page, "other-saved", "en");
+    }
+
+    @Test
+    void unsentAnswersForOneTenderDoNotReplaceAnother() {
+        Page page = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate("apply/form/tender-objection?register=tenders&key=ZB-LATE");
+        page.locator("textarea[id*=c-interest]").fill("A bidder");
+        page.locator("textarea[id*=c-objection]").click();
+        page.waitForFunction("() => JSON.stringify({ ...sessionStorage, ...localStorage }).includes('A bidder')");
+
+        page.navigate("apply/form/tender-objection?register=tenders&key=ZB-WON");
+
+        assertThat(page.locator("input[id*=c-tenderNumber]")).hasValue("ZB-WON");
+        assertThat(page.locator("textarea[id*=c-interest]")).isEmpty();
+    }
+
+    @Test
     void actionIsOfferedOnlyAtItsStageAndUntilItsDay() {
         Document late = page(TENDERS + "/notice?key=ZB-LATE");
         assertThat(late.select(".notice-action, dd a")).isEmpty();
@@ -245,8 +275,7 @@ class PublicPortalIT {
 
         assertThat(feed.headers().firstValue("Content-Type").orElseThrow()).startsWith("application/atom+xml");
         assertThat(entries.getLength()).isEqualTo(1);
-        assertThat(entries.item(0).getTextContent())
-                .contains("=Sewer <b>& drains", TENDERS + "/notice?key=ZB-WON#version-1");
+        assertThat(entries.item(0).getTextContent()).contains("=Sewer <b>& drains", TENDERS + "/notice?key=ZB-WON#");
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /**
  * Applies a stricter {@link RequestRateLimiter} to anonymous requests for receipts, models and statements. These are expensive:
  * a receipt needs a proof, finding a later one reads the case's records, finding a model reads the deployments, and
- * lists of findings can be long. The log's own files ({@code /checkpoint}, {@code /tile/**}) have only the general limit, so that
+ * lists of findings and downloads of notices can be long. The log's own files ({@code /checkpoint}, {@code /tile/**}) have only the general limit, so that
  * mirrors and witnesses can follow the log.
  */
 @Component
@@ -55,6 +55,7 @@ class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigu
                         "/models/*",
                         "/ledgers/*/models/*",
                         "/lawfulness/*",
+                        "/transparency/*/*/list.csv",
                         "/api/ledger/lawfulness",
                         "/ledgers/*/receipts/*")
                 .addPathPatterns(apis.stream()

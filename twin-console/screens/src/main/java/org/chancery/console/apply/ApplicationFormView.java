@@ -101,8 +101,9 @@ public class ApplicationFormView extends AbstractConsoleView
         steps = new ApplicationSteps(
                 engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
         Map<String, String> linked = findLinkedEntry(parameters);
-        Optional<ApplicationDraftService.Draft> draft = findDraft()
-                .filter(saved -> saved.values().entrySet().containsAll(linked.entrySet()))
+        Optional<ApplicationDraftService.Draft> anyDraft = findDraft();
+        Optional<ApplicationDraftService.Draft> draft = anyDraft.filter(
+                        saved -> saved.values().entrySet().containsAll(linked.entrySet()))
                 .filter(saved -> earlierCase.isEmpty()
                         || earlierCase.get().equals(saved.values().get(DRAFT_EARLIER_CASE)));
         Map<String, Object> values = AccountPrefill.fill(steps.schema(), submitter.accountValues());
@@ -117,13 +118,18 @@ public class ApplicationFormView extends AbstractConsoleView
         firstStep = values.remove(DRAFT_STEP) instanceof Integer step ? step : 0;
         form = new ApplicationWizard(errors, steps, values, texts.get(service.definitionId(), getLocale()), this);
         form.connectTo(engine.documents());
-        if (submitter.isForSelf()) {
+        boolean otherIsSaved = anyDraft.isPresent() && draft.isEmpty(); // a person has one draft for each service
+        if (submitter.isForSelf() && !otherIsSaved) {
             form.offerSaving();
         }
         form.offerExample(key);
         removeAll();
         add(Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back"), new H1(title));
         submitter.banner().ifPresent(this::add);
+        if (otherIsSaved) {
+            add(MessageBanner.note(
+                    t("apply.other-saved"), t("apply.other-saved.text"), new Anchor("cases", t("nav.mine"))));
+        }
         draft.ifPresent(saved -> add(Widgets.hint(t("apply.resumed"))));
         earlierCase.ifPresent(number -> add(Widgets.hint(t("apply.again", number))));
         try {

@@ -9,6 +9,8 @@ import static org.chancery.features.registers.RegisterService.ANONYMOUS;
 
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
@@ -22,12 +24,13 @@ import org.chancery.console.page.PortalModule;
 import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.page.PublicAddress;
 import org.chancery.console.search.TextIndex;
-import org.chancery.console.shell.DownloadResponses;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.RegisterService.Register;
 import org.jsoup.nodes.Element;
 import org.springframework.core.env.Environment;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -110,10 +113,18 @@ final class NoticeController implements PortalModule {
     }
 
     @GetMapping("/{register}/list.csv")
-    ResponseEntity<byte[]> csv(HttpServletRequest request, @PathVariable String register) {
-        byte[] content =
-                fileWriter(register, request).toCsv(search(register, request).notices());
-        return DownloadResponses.of(register + ".csv", new MediaType("text", "csv", UTF_8), content);
+    void csv(HttpServletRequest request, HttpServletResponse response, @PathVariable String register)
+            throws IOException {
+        NoticeFileWriter file = fileWriter(register, request);
+        List<Notice> notices = search(register, request).notices();
+        response.setContentType("text/csv;charset=UTF-8");
+        response.setHeader(
+                HttpHeaders.CONTENT_DISPOSITION,
+                ContentDisposition.attachment()
+                        .filename(register + ".csv")
+                        .build()
+                        .toString());
+        file.writeCsv(notices, response.getWriter());
     }
 
     @GetMapping("/{register}/feed.atom")
@@ -151,8 +162,9 @@ final class NoticeController implements PortalModule {
         return new NoticeIndex(
                 context.registers(),
                 register.declaration().name(),
+                context.time().zone(),
                 MAX_NOTICES,
-                notice -> chinese.searchableText(notice) + "\n" + english.searchableText(notice));
+                entry -> chinese.searchableText(entry) + "\n" + english.searchableText(entry));
     }
 
     private NoticeFileWriter fileWriter(String register, HttpServletRequest request) {

@@ -1,5 +1,7 @@
 package org.chancery.features.registers.console;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,34 +23,34 @@ import org.jsoup.parser.Parser;
 record NoticeFileWriter(NoticeFormatter formatter, String base, LocalDate today) {
 
     private static final int MAX_FEED_ENTRIES = 50;
+    private static final String SEPARATOR = " · ";
 
     /** Leaves numbers and dates unformatted, so that a spreadsheet can calculate with them. */
-    byte[] toCsv(List<Entry> notices) {
+    void writeCsv(List<Notice> notices, Writer out) throws IOException {
         List<String> fields = formatter.shownFields();
-        CsvBuilder csv = new CsvBuilder()
-                .row(Stream.concat(
-                                fields.stream().map(formatter.register()::label),
-                                Stream.of(t("public-notices.state"), t("public-notices.updated")))
-                        .toArray());
-        for (Entry notice : notices) {
-            csv.row(Stream.concat(
-                            fields.stream().map(field -> cell(notice, field)),
+        out.write('\uFEFF');
+        out.write(CsvBuilder.formatRow(Stream.concat(
+                        fields.stream().map(formatter.register()::label),
+                        Stream.of(t("public-notices.state"), t("public-notices.updated")))
+                .toArray()));
+        for (Notice notice : notices) {
+            out.write(CsvBuilder.formatRow(Stream.concat(
+                            fields.stream().map(field -> cell(notice.entry(), field)),
                             Stream.of(
-                                    formatter.state(notice, today),
-                                    formatter.context().time().toLocalDate(notice.recordedAt())))
-                    .toArray());
+                                    formatter.warnings(notice, today).collect(Collectors.joining(SEPARATOR)),
+                                    formatter.context().time().toLocalDate(notice.changedAt())))
+                    .toArray()));
         }
-        return csv.toBytes();
     }
 
-    private Object cell(Entry notice, String field) {
-        return notice.values().get(field) instanceof BigDecimal number
+    private Object cell(Entry entry, String field) {
+        return entry.values().get(field) instanceof BigDecimal number
                 ? new BigDecimal(number.toPlainString())
-                : formatter.register().value(notice, field);
+                : formatter.register().value(entry, field);
     }
 
-    /** Returns an Atom feed (RFC 4287). Each version has its own id, so that a reader shows a change as news. */
-    String toAtom(String query, List<Entry> notices) {
+    /** Returns an Atom feed (RFC 4287). Each change has its own id, so that a reader shows it as news. */
+    String toAtom(String query, List<Notice> notices) {
         Document document = Parser.xmlParser().parseInput("<?xml version='1.0' encoding='UTF-8'?>", "");
         String list = base + formatter.listUrl("", "q", query);
         Element feed = document.appendElement("feed")
@@ -60,7 +62,7 @@ record NoticeFileWriter(NoticeFormatter formatter, String base, LocalDate today)
                 list,
                 (formatter.register().title() + " " + query).strip(),
                 notices.stream()
-                        .map(Entry::recordedAt)
+                        .map(Notice::changedAt)
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.EPOCH));
         feed.appendElement("link")
@@ -84,8 +86,8 @@ record NoticeFileWriter(NoticeFormatter formatter, String base, LocalDate today)
                         .orElse(custodian));
         notices.stream().limit(MAX_FEED_ENTRIES).forEach(notice -> {
             Element entry = feed.appendElement("entry");
-            String url = base + formatter.url(notice);
-            addHeader(entry, url + "#version-" + notice.version(), url, formatter.title(notice), notice.recordedAt());
+            String url = base + formatter.url(notice.entry());
+            addHeader(entry, url + "#" + notice.changedAt(), url, formatter.title(notice.entry()), notice.changedAt());
             entry.appendElement("summary").text(summary(notice));
         });
         return document.outerHtml();
@@ -98,12 +100,12 @@ record NoticeFileWriter(NoticeFormatter formatter, String base, LocalDate today)
         parent.appendElement("link").attr("href", url);
     }
 
-    private String summary(Entry notice) {
+    private String summary(Notice notice) {
         return Stream.concat(
-                        formatter.state(notice, today).stream(),
-                        formatter.facts(notice, formatter.design().columns()).stream()
+                        formatter.warnings(notice, today),
+                        formatter.facts(notice.entry(), formatter.design().columns()).stream()
                                 .map(fact -> t("list.member", fact.getKey(), fact.getValue())))
-                .collect(Collectors.joining(" · "));
+                .collect(Collectors.joining(SEPARATOR));
     }
 
     private String t(String key, Object... arguments) {

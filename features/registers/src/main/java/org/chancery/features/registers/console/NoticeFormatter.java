@@ -26,14 +26,14 @@ record NoticeFormatter(RegisterContext context, RegisterFormatter register, Noti
         return new NoticeFormatter(context, context.formatter(register, locale), design, locale);
     }
 
-    String title(Entry notice) {
-        String title = value(notice, design.title());
-        return title.isEmpty() ? notice.key() : title;
+    String title(Entry entry) {
+        String title = value(entry, design.title());
+        return title.isEmpty() ? entry.key() : title;
     }
 
     /** Returns an empty string for a missing value. */
-    String value(Entry notice, String field) {
-        return switch (notice.values().get(field)) {
+    String value(Entry entry, String field) {
+        return switch (entry.values().get(field)) {
             case BigDecimal amount
             when design.amounts().contains(field) ->
                 String.format(
@@ -42,7 +42,7 @@ record NoticeFormatter(RegisterContext context, RegisterFormatter register, Noti
                         amount);
             case LocalDate day -> date(day);
             case OffsetDateTime moment -> context.time().dateTime(moment.toInstant(), locale);
-            case null, default -> register.value(notice, field);
+            case null, default -> register.value(entry, field);
         };
     }
 
@@ -51,18 +51,32 @@ record NoticeFormatter(RegisterContext context, RegisterFormatter register, Noti
     }
 
     /** Returns the fields' labels and values, without those that are empty. */
-    List<Map.Entry<String, String>> facts(Entry notice, List<String> fields) {
+    List<Map.Entry<String, String>> facts(Entry entry, List<String> fields) {
         return fields.stream()
-                .map(field -> Map.entry(register.label(field), value(notice, field)))
+                .map(field -> Map.entry(register.label(field), value(entry, field)))
                 .filter(fact -> !fact.getValue().isEmpty())
                 .toList();
     }
 
     /** Says that a notice has ended or does not apply yet. */
-    Optional<String> state(Entry notice, LocalDate today) {
-        String key = notice.closed() ? "registers.closed-from" : "registers.applies-from";
-        return Optional.of(context.messages().getTranslation(key, locale, date(notice.validFrom())))
-                .filter(any -> notice.closed() || notice.validFrom().isAfter(today));
+    Optional<String> state(Notice notice, LocalDate today) {
+        return Optional.of(notice.entry())
+                .filter(any -> !notice.isInForce(today))
+                .map(entry -> from(entry, "registers.applies-from"));
+    }
+
+    /** Announces the version that will replace it. */
+    Optional<String> upcoming(Notice notice) {
+        return notice.next().map(next -> from(next, "registers.upcoming"));
+    }
+
+    Stream<String> warnings(Notice notice, LocalDate today) {
+        return Stream.concat(state(notice, today).stream(), upcoming(notice).stream());
+    }
+
+    private String from(Entry version, String key) {
+        return context.messages()
+                .getTranslation(version.closed() ? "registers.closed-from" : key, locale, date(version.validFrom()));
     }
 
     /** Returns the key, the title and every other field that a list or a page shows. */
@@ -73,10 +87,8 @@ record NoticeFormatter(RegisterContext context, RegisterFormatter register, Noti
                 .toList();
     }
 
-    String searchableText(Entry notice) {
-        return shownFields().stream()
-                .map(field -> register.value(notice, field))
-                .collect(Collectors.joining("\n"));
+    String searchableText(Entry entry) {
+        return shownFields().stream().map(field -> register.value(entry, field)).collect(Collectors.joining("\n"));
     }
 
     String listUrl(String path, Object... parameters) {
@@ -84,7 +96,7 @@ record NoticeFormatter(RegisterContext context, RegisterFormatter register, Noti
                 NoticeController.ROOT + "/" + register.declaration().name() + path, parameters);
     }
 
-    String url(Entry notice) {
-        return listUrl("/notice", "key", notice.key());
+    String url(Entry entry) {
+        return listUrl("/notice", "key", entry.key());
     }
 }

@@ -1,6 +1,7 @@
 package org.chancery.features.registers.console;
 
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,28 +14,28 @@ import org.chancery.features.registers.RegisterService.Changes;
 import org.chancery.features.registers.RegisterService.Entry;
 
 /**
- * Keeps an open register's latest notices in memory, and follows its change feed before each search. A notice is the
- * version of an entry that applies today, or else its latest one. Thread-safe.
+ * Keeps an open register's latest notices in memory, and follows its change feed before each search. Thread-safe.
  */
 final class NoticeIndex {
 
     private static final int MAX_CLOSEST = 10;
-    private static final Comparator<Entry> NEWEST_FIRST =
-            Comparator.comparing(Entry::recordedAt).thenComparing(Entry::key).reversed();
+    private static final Comparator<Notice> NEWEST_FIRST =
+            Comparator.comparing(Notice::changedAt).thenComparing(Notice::key).reversed();
 
     /**
      * @param exact whether the notices contain every word and are the newest first; otherwise the closest is first
      * @param complete whether the index has all of the register's entries
      */
-    record Results(List<Entry> notices, boolean exact, boolean complete) {}
+    record Results(List<Notice> notices, boolean exact, boolean complete) {}
 
     private final RegisterService registers;
     private final String register;
+    private final ZoneId zone;
     private final int capacity;
     private final Function<Entry, String> searchableText;
     private final TextIndex text = new TextIndex();
-    private final Map<String, Entry> byKey = new HashMap<>();
-    private final TreeSet<Entry> byTime = new TreeSet<>(NEWEST_FIRST);
+    private final Map<String, Notice> byKey = new HashMap<>();
+    private final TreeSet<Notice> byTime = new TreeSet<>(NEWEST_FIRST);
 
     /** The latest versions that do not apply yet, by key. */
     private final Map<String, Entry> upcoming = new HashMap<>();
@@ -43,9 +44,15 @@ final class NoticeIndex {
     private LocalDate day = LocalDate.MIN;
     private boolean complete = true;
 
-    NoticeIndex(RegisterService registers, String register, int capacity, Function<Entry, String> searchableText) {
+    NoticeIndex(
+            RegisterService registers,
+            String register,
+            ZoneId zone,
+            int capacity,
+            Function<Entry, String> searchableText) {
         this.registers = registers;
         this.register = register;
+        this.zone = zone;
         this.capacity = capacity;
         this.searchableText = searchableText;
     }
@@ -56,7 +63,7 @@ final class NoticeIndex {
         if (words.isEmpty()) {
             return new Results(List.copyOf(byTime), true, complete);
         }
-        List<Entry> exact = text.findAll(words).stream()
+        List<Notice> exact = text.findAll(words).stream()
                 .map(byKey::get)
                 .sorted(NEWEST_FIRST)
                 .toList();
@@ -84,23 +91,18 @@ final class NoticeIndex {
     }
 
     private void update(Entry latest, LocalDate today) {
-        boolean applies = !latest.validFrom().isAfter(today);
-        Entry notice = applies
-                ? latest
-                : registers
-                        .findPublic(RegisterService.ANONYMOUS, register, latest.key())
-                        .orElse(latest);
-        if (applies) {
+        Notice notice = Notice.of(registers, register, latest, today, zone);
+        if (!latest.validFrom().isAfter(today)) {
             upcoming.remove(latest.key());
         } else {
             upcoming.put(latest.key(), latest);
         }
-        Entry replaced = byKey.put(notice.key(), notice);
+        Notice replaced = byKey.put(notice.key(), notice);
         if (replaced != null) {
             byTime.remove(replaced);
         }
         byTime.add(notice);
-        text.put(notice.key(), "", searchableText.apply(notice));
+        text.put(notice.key(), "", searchableText.apply(notice.entry()));
         if (byTime.size() > capacity) {
             String oldest = byTime.removeLast().key();
             byKey.remove(oldest);

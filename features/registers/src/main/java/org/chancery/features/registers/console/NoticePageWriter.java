@@ -10,7 +10,6 @@ import static org.chancery.console.page.HtmlElements.searchForm;
 import static org.chancery.features.registers.RegisterService.ANONYMOUS;
 
 import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,7 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
                 .lead(publisher())
                 .add(searchForm(
                         formatter.listUrl(""), page.t("public-notices.search"), page.t("registers.search"), query));
-        List<Entry> notices = found.notices();
+        List<Notice> notices = found.notices();
         if (notices.isEmpty()) {
             page.add(emptyState(page.t(query.isEmpty() ? "public-notices.none" : "public-notices.no-match")));
         } else {
@@ -61,7 +60,7 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
                         page.t("public-notices.feed"))));
     }
 
-    private void addPage(String query, List<Entry> notices) {
+    private void addPage(String query, List<Notice> notices) {
         int last = Math.ceilDiv(notices.size(), PAGE_SIZE);
         String requested = page.parameter("page");
         int number = requested.matches("[1-9]\\d{0,5}") ? Math.min(last, Integer.parseInt(requested)) : 1;
@@ -82,10 +81,11 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
         page.add(list, pager);
     }
 
-    private Element item(Entry notice) {
-        Element item = element("li", "", element("h2", "", anchor(formatter.url(notice), formatter.title(notice))));
-        formatter.state(notice, today).ifPresent(state -> item.appendChild(element("p", "notice-title", state)));
-        return item.appendChild(facts(formatter.facts(notice, formatter.design().columns()).stream()
+    private Element item(Notice notice) {
+        Entry entry = notice.entry();
+        Element item = element("li", "", element("h2", "", anchor(formatter.url(entry), formatter.title(entry))));
+        formatter.warnings(notice, today).forEach(text -> item.appendChild(element("p", "notice-title", text)));
+        return item.appendChild(facts(formatter.facts(entry, formatter.design().columns()).stream()
                         .map(fact -> Map.entry(fact.getKey(), HtmlTable.abbreviate(fact.getValue())))
                         .toList())
                 .attr("class", "columns"));
@@ -94,57 +94,59 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
     /** @throws EngineException.NotFound if the register has never had the key */
     void writeNotice(String key) {
         RegisterService registers = formatter.context().registers();
-        List<Entry> versions = RegisterEntryWriter.isKey(key)
-                ? registers.history(ANONYMOUS, registerName(), key, Integer.MAX_VALUE)
-                : List.of();
-        if (versions.isEmpty()) {
-            throw new EngineException.NotFound("entry", "");
-        }
-        Entry notice = registers.findPublic(ANONYMOUS, registerName(), key).orElse(versions.getFirst());
+        Notice notice = Optional.of(key)
+                .filter(RegisterEntryWriter::isKey)
+                .flatMap(any -> registers.history(ANONYMOUS, registerName(), key, Integer.MAX_VALUE).stream()
+                        .findFirst())
+                .map(latest -> Notice.of(
+                        registers,
+                        registerName(),
+                        latest,
+                        today,
+                        formatter.context().time().zone()))
+                .orElseThrow(() -> new EngineException.NotFound("entry", ""));
+        Entry entry = notice.entry();
         page.back(formatter.listUrl(""), formatter.register().title())
-                .heading(formatter.title(notice))
+                .heading(formatter.title(entry))
                 .lead(publisher());
-        Optional<String> state = formatter.state(notice, today);
-        state.ifPresentOrElse(
-                text -> page.add(notice(MessageBanner.Kind.NOTE, text, "")),
-                () -> formatter.design().actions().forEach(action -> addAction(action, notice)));
-        versions.stream()
-                .filter(later -> later.version() > notice.version())
-                .min(Comparator.comparing(Entry::validFrom))
+        formatter
+                .state(notice, today)
+                .ifPresentOrElse(
+                        text -> page.add(notice(MessageBanner.Kind.NOTE, text, "")),
+                        () -> formatter.design().actions().forEach(action -> addAction(action, entry)));
+        notice.next()
                 .ifPresent(next -> page.add(paragraph(anchor(
                         entryUrl(key, next.validFrom()),
-                        page.t(
-                                next.closed() ? "registers.closed-from" : "registers.upcoming",
-                                formatter.date(next.validFrom()))))));
-        page.add(details(notice), paragraph(anchor(entryUrl(key, ""), page.t("public-notices.proof"))));
+                        formatter.upcoming(notice).orElseThrow()))));
+        page.add(details(entry), paragraph(anchor(entryUrl(key, ""), page.t("public-notices.proof"))));
     }
 
-    private void addAction(NoticeDesign.Action action, Entry notice) {
-        if (!action.isOffered(notice.values(), today)) {
+    private void addAction(NoticeDesign.Action action, Entry entry) {
+        if (!action.isOffered(entry.values(), today)) {
             return;
         }
         formatter.context().engine().models().services().stream()
                 .filter(service -> service.key().equals(action.service()))
                 .forEach(service -> {
                     String url = RegisterPageWriter.withQuery(
-                            "apply/form/" + service.key(), "register", registerName(), "key", notice.key());
+                            "apply/form/" + service.key(), "register", registerName(), "key", entry.key());
                     Element offer = element(
                             "div",
                             "notice-action",
                             anchor(url, ModelTextCache.localize(service.titles(), page.locale()))
                                     .attr("class", "action primary"));
                     formatter
-                            .facts(notice, action.until().stream().toList())
+                            .facts(entry, action.until().stream().toList())
                             .forEach(until -> offer.appendChild(
                                     paragraph(page.t("list.member", until.getKey(), until.getValue()))));
                     page.add(offer);
                 });
     }
 
-    private Element details(Entry notice) {
+    private Element details(Entry entry) {
         Element details = facts(List.of());
         for (String field : formatter.design().fields()) {
-            String value = formatter.value(notice, field);
+            String value = formatter.value(entry, field);
             if (!value.isEmpty()) {
                 Element row = details.appendElement("div");
                 row.appendElement("dt").text(formatter.register().label(field));

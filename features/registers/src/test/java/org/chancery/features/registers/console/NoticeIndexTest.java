@@ -5,6 +5,7 @@ import static org.chancery.features.registers.RegisterFixture.PARCELS;
 
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import org.chancery.features.registers.RegisterFixture;
 import org.chancery.features.registers.RegisterService.Entry;
 import org.junit.jupiter.api.AfterAll;
@@ -31,7 +32,11 @@ class NoticeIndexTest {
 
     private static NoticeIndex newIndex(int capacity) {
         return new NoticeIndex(
-                node.registers(), PARCELS, capacity, entry -> entry.values().toString());
+                node.registers(),
+                PARCELS,
+                ZoneOffset.UTC,
+                capacity,
+                entry -> entry.values().toString());
     }
 
     @Test
@@ -41,7 +46,7 @@ class NoticeIndexTest {
 
         node.file("create", "A-1", "size", 1, "street", "北胡杨路", "name", "马示例");
 
-        assertThat(index.search("胡杨", TODAY).notices()).extracting(Entry::key).containsExactly("A-1");
+        assertThat(index.search("胡杨", TODAY).notices()).extracting(Notice::key).containsExactly("A-1");
         assertThat(index.search("马示例", TODAY).notices()).isEmpty();
         assertThat(index.search("胡杨大道", TODAY).exact()).isFalse();
         assertThat(index.search("胡杨大道", TODAY).notices()).hasSize(1);
@@ -54,11 +59,43 @@ class NoticeIndexTest {
         NoticeIndex index = newIndex(100);
 
         assertThat(index.search("poplar", TODAY).notices())
-                .extracting(Entry::version)
+                .extracting(notice -> notice.entry().version())
                 .containsExactly(1);
         assertThat(index.search("poplar", LATER).notices())
-                .extracting(Entry::version)
+                .extracting(notice -> notice.entry().version())
                 .containsExactly(2);
+    }
+
+    @Test
+    void entryThatDoesNotApplyYetShowsItsFirstVersionAndAnnouncesTheNext() {
+        node.file("create", "D-1", "size", 1, "street", "Willow", "day", LATER.toString());
+        node.file("update", "D-1", "size", 2, "day", LATER.plusDays(60).toString());
+        node.file("close", "D-1", "day", LATER.plusDays(180).toString());
+
+        Notice notice = newIndex(100).search("willow", TODAY).notices().getFirst();
+
+        assertThat(notice.entry().validFrom()).isEqualTo(LATER);
+        assertThat(notice.next().map(Entry::validFrom)).contains(LATER.plusDays(60));
+    }
+
+    @Test
+    void repealIsNewsWhenItIsRecordedAndWhenItTakesEffect() {
+        NoticeIndex index = newIndex(100);
+        node.file("create", "E-1", "size", 1, "street", "Maple");
+        node.file("create", "E-2", "size", 1, "street", "Maple");
+        node.file("close", "E-1", "day", LATER.toString());
+        assertThat(index.search("maple", TODAY).notices())
+                .extracting(Notice::key)
+                .startsWith("E-1");
+
+        node.file("create", "E-3", "size", 1, "street", "Maple");
+
+        assertThat(index.search("maple", TODAY).notices())
+                .extracting(Notice::key)
+                .startsWith("E-3");
+        assertThat(index.search("maple", LATER).notices())
+                .extracting(Notice::key)
+                .startsWith("E-1");
     }
 
     @Test
@@ -69,7 +106,7 @@ class NoticeIndexTest {
 
         NoticeIndex.Results found = newIndex(2).search("spruce", TODAY);
 
-        assertThat(found.notices()).extracting(Entry::key).containsExactly("C-3", "C-2");
+        assertThat(found.notices()).extracting(Notice::key).containsExactly("C-3", "C-2");
         assertThat(found.complete()).isFalse();
     }
 }
