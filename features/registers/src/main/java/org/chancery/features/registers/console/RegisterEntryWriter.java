@@ -37,7 +37,7 @@ import org.jsoup.nodes.Node;
 
 /**
  * Shows an entry, or that there is none. The URL has its {@code key}, and optionally the day {@code on} which a version
- * applied, the time {@code by} which it was recorded, and the version {@code before} which the history starts.
+ * applied, the time {@code by} which it was recorded or its number {@code version}, and the version {@code before} which the history starts.
  */
 final class RegisterEntryWriter extends RegisterPageWriter {
 
@@ -151,11 +151,21 @@ final class RegisterEntryWriter extends RegisterPageWriter {
         Element result = on.isPresent() == page.parameter("on").isEmpty()
                         || by.isPresent() == page.parameter("by").isEmpty()
                 ? notice(MessageBanner.Kind.PROBLEM, t("registers.bad-time"), "")
-                : registers
-                        .find(reader, declaration.name(), key, on, by)
-                        .map(entry -> version(entry, true))
-                        .orElseGet(() -> emptyState(t("registers.absent-then")));
+                : pastVersion(on, by);
         return section.appendChild(result.attr("tabindex", "-1").attr("autofocus", true));
+    }
+
+    private Element pastVersion(Optional<LocalDate> on, Optional<Instant> by) {
+        String number = page.parameter("version");
+        try {
+            Optional<Entry> found = number.matches("[1-9]\\d{0,8}")
+                    ? registers.history(reader, declaration.name(), key, Integer.parseInt(number) + 1).stream()
+                            .findFirst()
+                    : registers.find(reader, declaration.name(), key, on, by);
+            return found.map(entry -> version(entry, true)).orElseGet(() -> emptyState(t("registers.absent-then")));
+        } catch (EngineException.InvalidInput tooRecent) {
+            return notice(MessageBanner.Kind.PROBLEM, t("registers.too-recent"), "");
+        }
     }
 
     private Element asOfForm(Optional<LocalDate> on, Optional<Instant> by) {
@@ -269,7 +279,7 @@ final class RegisterEntryWriter extends RegisterPageWriter {
     }
 
     private String versionUrl(Entry entry) {
-        return url("/entry", "key", key, "on", entry.validFrom(), "by", entry.recordedAt());
+        return url("/entry", "key", key, "on", entry.validFrom(), "version", entry.version());
     }
 
     private String recordedAt(Entry entry) {

@@ -343,6 +343,9 @@ class RegisterConsoleIT {
         page.locator("#entry-by").fill("2026-11-01T08:00");
         page.keyboard().press("Enter");
         assertThat(page.locator(".entry-as-of .empty")).isVisible();
+        page.locator("#entry-by").fill("2099-01-01T08:00");
+        page.keyboard().press("Enter");
+        assertThat(page.locator(".entry-as-of .notice-problem")).containsText("仍可能改变");
         page.locator("#entry-on").fill("2026-02-01");
         page.locator("#entry-by").fill("");
         page.locator(".entry-as-of button").click();
