@@ -214,6 +214,9 @@ class PublicPortalIT {
         assertThat(page.getByText("You have saved another application")).isVisible();
         assertThat(page.locator("#save-draft")).hasCount(0);
         screens.check(page, "other-saved", "en");
+        page.getByText("中文").click();
+        assertThat(page.getByText("您已暂存本事项的另一份申请")).isVisible();
+        screens.check(page, "other-saved", "zh");
     }
 
     @Test

@@ -1,12 +1,9 @@
 package org.chancery.features.registers;
 
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.engine.api.EngineException;
-import org.chancery.engine.spi.expression.CompiledExpression;
 
 /**
  * How the portal shows an open register's entries as public notices. Every name is the key of a public field.
@@ -37,15 +34,8 @@ public record NoticeDesign(
         public boolean isOffered(Map<String, Object> values, LocalDate today) {
             return until.map(field -> values.get(field) instanceof LocalDate last && !today.isAfter(last))
                             .orElse(true)
-                    && when.map(condition -> holds(condition, values)).orElse(true);
-        }
-
-        private static boolean holds(String condition, Map<String, Object> values) {
-            try {
-                return Boolean.TRUE.equals(CompiledExpression.parse(condition).evaluate(values::get, ZoneOffset.UTC));
-            } catch (EngineException.NotPermitted unusableValues) {
-                return false;
-            }
+                    && when.map(condition -> RegisterDeclaration.holds(condition, values))
+                            .orElse(true);
         }
     }
 }

@@ -1,9 +1,13 @@
 package org.chancery.features.registers;
 
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.spi.expression.CompiledExpression;
 import org.chancery.engine.spi.form.FormField;
 
 /**
@@ -78,6 +82,15 @@ public record RegisterDeclaration(
         CLOSED,
         /** The custodian. The key and all other fields are personal. */
         PERSONAL
+    }
+
+    /** Evaluates one of a declaration's FEEL conditions, in UTC. Returns false if the values are unusable. */
+    public static boolean holds(String condition, Map<String, Object> values) {
+        try {
+            return Boolean.TRUE.equals(CompiledExpression.parse(condition).evaluate(values::get, ZoneOffset.UTC));
+        } catch (EngineException.NotPermitted unusableValues) {
+            return false;
+        }
     }
 
     public boolean open() {

@@ -346,6 +346,7 @@ class RegisterConsoleIT {
         page.locator("#entry-by").fill("2099-01-01T08:00");
         page.keyboard().press("Enter");
         assertThat(page.locator(".entry-as-of .notice-problem")).containsText("仍可能改变");
+        screens.screenshot(page, "too-recent-zh-CN");
         page.locator("#entry-on").fill("2026-02-01");
         page.locator("#entry-by").fill("");
         page.locator(".entry-as-of button").click();

@@ -128,7 +128,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         SortedMap<String, Boolean> predicates = new TreeMap<>();
         stored.type()
                 .predicates()
-                .forEach((name, condition) -> predicates.put(name, EntryFactory.holds(condition, scope)));
+                .forEach((name, condition) -> predicates.put(name, RegisterDeclaration.holds(condition, scope)));
         return new Claims(document, lastDay, predicates);
     }
 

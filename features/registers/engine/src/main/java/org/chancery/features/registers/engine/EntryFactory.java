@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.EngineException.InvalidInput.Problem;
 import org.chancery.engine.api.crypto.AesGcm;
@@ -22,7 +20,6 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.spi.cases.EngineTransaction;
-import org.chancery.engine.spi.expression.CompiledExpression;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.privacy.PersonalValue;
@@ -208,17 +205,9 @@ record EntryFactory(
         Map<String, Object> scope = new HashMap<>(values);
         scope.put(DeclarationParser.PREVIOUS, previous.orElse(null));
         declaration.invariants().forEach((name, condition) -> {
-            if (!holds(condition, scope)) {
+            if (!RegisterDeclaration.holds(condition, scope)) {
                 problems.add(new Problem("", "register.invariant", Map.of("name", name)));
             }
         });
-    }
-
-    static boolean holds(String condition, Map<String, Object> scope) {
-        try {
-            return Boolean.TRUE.equals(CompiledExpression.parse(condition).evaluate(scope::get, ZoneOffset.UTC));
-        } catch (EngineException.NotPermitted unusableValues) {
-            return false;
-        }
     }
 }
