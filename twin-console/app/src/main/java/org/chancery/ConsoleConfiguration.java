@@ -27,6 +27,7 @@ import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.console.web.LogKeyFile;
 import org.chancery.console.workbench.NewServiceTemplate;
 import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.node.ShardedEngine;
@@ -48,7 +49,10 @@ class ConsoleConfiguration {
 
     @Bean
     DisplayNameResolver displayNameResolver(AccountStore accounts, ShardedEngine engine) {
-        return new DisplayNameResolver(accounts, engine::isErased);
+        return new DisplayNameResolver(
+                accounts,
+                engine::isErased,
+                id -> engine.service(MandateService.class).findCompanyName(id));
     }
 
     @Bean

@@ -32,6 +32,7 @@ import org.chancery.engine.api.node.EngineAvailability;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.node.EngineRestEndpoint;
 import org.chancery.engine.rest.BufferedBodyRequest;
+import org.chancery.engine.rest.RestCommandHandler;
 import org.chancery.http.ForwardedActorFilter;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -55,6 +56,7 @@ final class RestForwardingFilter implements Filter {
             "Accept",
             "Accept-Language",
             "Idempotency-Key",
+            RestCommandHandler.PRINCIPAL_HEADER,
             TraceFilter.PARENT,
             ReadConsistencyFilter.AFTER_HEADER);
 

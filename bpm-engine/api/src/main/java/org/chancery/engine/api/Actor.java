@@ -1,5 +1,6 @@
 package org.chancery.engine.api;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,13 +18,16 @@ import java.util.stream.Stream;
  * @param roles their system-wide roles
  * @param groups candidate groups whose tasks they may claim
  * @param secondFactorAt when they last proved a second factor in this session, if they did
+ * @param agent who acts under a mandate; the other components then describe the principal. Only the engine sets it, for
+ *     the duration of one call; see {@link AllowsAgents}.
  */
 public record Actor(
         String personId,
         String organisation,
         Set<Role> roles,
         Set<String> groups,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> secondFactorAt) {
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Instant> secondFactorAt,
+        @JsonIgnore Optional<Agent> agent) {
 
     /** How long a second factor counts as fresh. */
     public static final Duration SECOND_FACTOR_VALIDITY = Duration.ofMinutes(10);
@@ -36,6 +40,16 @@ public record Actor(
 
     /** The applicant of every case that the city twin opens. No account can assume this identity. */
     public static final Actor TWIN = new Actor("twin", "city", Set.of(Role.CITY_OPERATOR), Set.of("city-worker"));
+
+    /** The organisation of everyone who is not staff. */
+    public static final String PUBLIC = "public";
+
+    /**
+     * A person who acts for a principal.
+     *
+     * @param legalRepresentative whether the register names them as the company's legal representative
+     */
+    public record Agent(String personId, boolean legalRepresentative) {}
 
     /** A system-wide role. Responsibilities within a case come from groups, not from roles. */
     public enum Role {
@@ -58,6 +72,16 @@ public record Actor(
         roles = Set.copyOf(roles);
         groups = Set.copyOf(groups);
         secondFactorAt = Objects.requireNonNullElse(secondFactorAt, Optional.empty());
+        agent = Objects.requireNonNullElse(agent, Optional.empty());
+    }
+
+    public Actor(
+            String personId,
+            String organisation,
+            Set<Role> roles,
+            Set<String> groups,
+            Optional<Instant> secondFactorAt) {
+        this(personId, organisation, roles, groups, secondFactorAt, Optional.empty());
     }
 
     public Actor(String personId, String organisation, Set<Role> roles, Set<String> groups) {
@@ -85,6 +109,21 @@ public record Actor(
         if (!hasFreshSecondFactor(now)) {
             throw new EngineException.NotPermitted(SECOND_FACTOR_REQUIRED, Map.of());
         }
+    }
+
+    /** Returns the person id of the human who acts: the agent, if there is one. */
+    public String actingPersonId() {
+        return agent.map(Agent::personId).orElse(personId);
+    }
+
+    /** Returns whether the person acts themselves, or the company through its legal representative. */
+    public boolean actsInPerson() {
+        return agent.map(Agent::legalRepresentative).orElse(true);
+    }
+
+    /** Returns whether the user is an applicant outside any public body. */
+    public boolean belongsToPublic() {
+        return organisation.equals(PUBLIC) && groups.isEmpty() && roles.equals(Set.of(Role.APPLICANT));
     }
 
     public boolean hasRole(Role role) {

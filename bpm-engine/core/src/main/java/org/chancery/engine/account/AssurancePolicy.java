@@ -5,11 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.AssuranceRequirement;
+import org.chancery.engine.api.account.MandateService;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.account.UserAccount.Profile;
 import org.chancery.engine.spi.form.FormField;
@@ -19,17 +22,19 @@ import org.chancery.engine.spi.shard.LocalShard;
 public record AssurancePolicy(LocalShard shard, InstantSource clock) {
 
     /**
-     * Checks a person's account, and that the form's identity fields are theirs.
+     * Checks a person's account, and that the form's identity fields are theirs. For a company, that person is its agent.
      *
      * @throws EngineException.NotPermitted if the account does not meet the requirement
      * @throws InvalidInput for a number, or else a name, that is not the verified one
      */
     public void requireIdentity(
-            AssuranceRequirement requirement, String personId, List<FormField> fields, Map<String, Object> values) {
+            AssuranceRequirement requirement, Actor person, List<FormField> fields, Map<String, Object> values) {
+        Optional<String> company = Principal.findCompanyCode(person.personId());
+        company.ifPresent(code -> requireCompany(person, code, fields, values));
         if (!requirement.needsIdentity()) {
             return;
         }
-        Profile profile = findProfile(personId);
+        Profile profile = findProfile(company.isPresent() ? person.actingPersonId() : person.personId());
         requirement.check(profile, clock.instant());
         fields.stream()
                 .filter(field -> field.takesOwnIdentity()
@@ -42,12 +47,28 @@ public record AssurancePolicy(LocalShard shard, InstantSource clock) {
                 });
     }
 
+    /** Without an agent, the values come from an earlier case or a scenario, so the name may differ from today's. */
+    private void requireCompany(Actor company, String code, List<FormField> fields, Map<String, Object> values) {
+        for (FormField field : fields.stream().filter(FormField::takesCompany).toList()) {
+            Optional<String> expected = field.fromAccount().equals(FormField.COMPANY_CODE)
+                    ? Optional.of(code)
+                    : company.agent()
+                            .flatMap(any -> shard.main()
+                                    .services()
+                                    .service(MandateService.class)
+                                    .findCompanyName(company.personId()));
+            if (expected.isPresent() && !expected.get().equals(values.get(field.key()))) {
+                throw new InvalidInput(field.key(), "mandate.other-company", Map.of());
+            }
+        }
+    }
+
     /**
      * @throws EngineException.NotPermitted for a payout, unless the person acts themselves, with a fresh second factor
      */
     public void requirePresence(AssuranceRequirement requirement, Actor actor, String personId) {
         if (requirement.payout()) {
-            if (!actor.personId().equals(personId)) {
+            if (!actor.personId().equals(personId) || !actor.actsInPerson()) {
                 throw new EngineException.NotPermitted("identity.payout-on-behalf", Map.of());
             }
             actor.requireFreshSecondFactor(clock.instant());
@@ -62,7 +83,7 @@ public record AssurancePolicy(LocalShard shard, InstantSource clock) {
     public void requireOwnConsent(Actor actor, String personId, List<FormField> fields, Map<String, Object> values) {
         for (FormField field : fields) {
             if (field.consent() && Boolean.TRUE.equals(values.get(field.key()))) {
-                if (!actor.personId().equals(personId)) {
+                if (!actor.personId().equals(personId) || !actor.actsInPerson()) {
                     throw new InvalidInput(field.key(), "identity.consent-on-behalf", Map.of());
                 }
                 actor.requireFreshSecondFactor(clock.instant());

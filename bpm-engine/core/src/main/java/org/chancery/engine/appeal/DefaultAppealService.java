@@ -172,7 +172,12 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                         form,
                         input.validate(form, Map.of(GROUNDS, grounds)),
                         UUID.randomUUID().toString(),
-                        (connection, number) -> new AppealRepository(connection).insert(number, caseNumber, recused));
+                        (connection, number) -> {
+                            new AppealRepository(connection).insert(number, caseNumber, recused);
+                            actor.agent()
+                                    .ifPresent(agent ->
+                                            new CaseRepository(connection).updateFiler(number, agent.personId()));
+                        });
         engine.transactions().executeWithRetry(actor, connection -> {
             new CaseRepository(connection).lock(caseNumber);
             requireAppealable(connection, actor, caseNumber);

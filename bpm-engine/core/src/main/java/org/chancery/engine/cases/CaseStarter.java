@@ -91,7 +91,7 @@ public final class CaseStarter {
         this.clock = clock;
     }
 
-    /** @param actor the applicant, or the clerk who applies on their behalf */
+    /** @param actor the applicant, or the clerk or agent who applies on their behalf */
     String start(Actor actor, Actor applicant, String service, Map<String, Object> entered, String idempotencyKey) {
         IdempotencyKey requestKey = IdempotencyKey.of(actor, applicant, service, entered, idempotencyKey);
         return duplicates.findCaseNumber(requestKey, entered).orElseGet(() -> {
@@ -116,15 +116,17 @@ public final class CaseStarter {
         ProcessDefinition definition = models.requireLatestActive(service);
         ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
         FormSchema form = startForm(definition);
+        models.files().process(definition.getId()).applicants().check(applicant);
+        Actor acting = applicant.agent().isPresent() ? applicant : actor;
         Map<String, Object> values = input.validateWithoutDocuments(form, entered);
         AssuranceRequirement requirement =
                 models.files().process(definition.getId()).assurance();
-        assurance.requireIdentity(requirement, applicant.personId(), form.fields(), values);
-        assurance.requirePresence(requirement, actor, applicant.personId());
-        assurance.requireOwnConsent(actor, applicant.personId(), form.fields(), values);
+        assurance.requireIdentity(requirement, applicant, form.fields(), values);
+        assurance.requirePresence(requirement, acting, applicant.personId());
+        assurance.requireOwnConsent(acting, applicant.personId(), form.fields(), values);
         filings.acquire(actor.personId(), 1);
         try {
-            return ActorContext.runAs(actor, () -> submit(actor, applicant, definition, form, values, requestKey));
+            return ActorContext.runAs(acting, () -> submit(actor, applicant, definition, form, values, requestKey));
         } catch (EngineException e) {
             if (e instanceof EngineException.NoQuorum
                     || e instanceof EngineException.NotCurrent
@@ -176,7 +178,7 @@ public final class CaseStarter {
                 });
         return shard.submit(transactions, routingCode, connection -> {
             String number = start.apply(connection);
-            if (!actor.equals(applicant)) {
+            if (!actor.equals(applicant) && applicant.agent().isEmpty()) { // a record's actor shows an agent
                 recordCounterFiling(connection, number);
             }
             return number;
@@ -206,7 +208,7 @@ public final class CaseStarter {
             BiConsumer<Connection, String> beforeStart) {
         AssuranceRequirement requirement =
                 models.files().process(definition.getId()).assurance();
-        assurance.requireIdentity(requirement, applicant.personId(), form.fields(), values);
+        assurance.requireIdentity(requirement, applicant, form.fields(), values);
         if (requirement.payout()) { // nobody is present to prove a second factor
             throw new NotPermitted("identity.payout-on-behalf", Map.of());
         }

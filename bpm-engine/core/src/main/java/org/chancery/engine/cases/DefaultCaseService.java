@@ -6,16 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.engine.account.AssurancePolicy;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.DecisionReevaluation;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.deployment.DefaultModelService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.disclosure.FieldFilter;
@@ -53,6 +56,7 @@ public final class DefaultCaseService implements CaseService {
     private final HistoricCaseReader pastViews;
     private final DecisionReevaluator reevaluator;
     private final DisclosureGate disclosures;
+    private final MandatePolicy mandates;
 
     public DefaultCaseService(
             TransactionRunner transactions,
@@ -66,6 +70,7 @@ public final class DefaultCaseService implements CaseService {
             AssurancePolicy assurance,
             DisclosureGate disclosures) {
         this.disclosures = disclosures;
+        this.mandates = new MandatePolicy(assurance.shard());
         this.transactions = transactions;
         this.starter = starter;
         this.files = models.files();
@@ -103,14 +108,31 @@ public final class DefaultCaseService implements CaseService {
     }
 
     @Override
+    public String startForPrincipal(
+            Actor agent, String principalId, String service, Map<String, Object> form, String idempotencyKey) {
+        Principal principal = mandates.requirePrincipal(agent, principalId, service);
+        return starter.start(agent, principal.representedBy(agent), service, form, idempotencyKey);
+    }
+
+    @Override
+    public Optional<Principal> findPrincipal(Actor actor, String caseNumber) {
+        return transactions.run(connection -> new CaseRepository(connection)
+                .findSummary(caseNumber)
+                .filter(file ->
+                        mandates.resolve(connection, actor, file).agent().isPresent())
+                .flatMap(file -> mandates.findPrincipal(connection, actor.personId(), file)));
+    }
+
+    @Override
     public Optional<CounterFiling> findCounterFiling(Actor actor, String caseNumber) {
         return transactions.run(connection -> {
             CaseRepository cases = new CaseRepository(connection);
             Optional<CaseEntity> found = cases.findByNumber(caseNumber);
             return cases.findFiler(caseNumber)
-                    .flatMap(clerk -> found.filter(caseEntity -> clerk.equals(actor.personId())
-                                    || rights.baseVisibility(actor, caseEntity, cases)
-                                            .isPresent())
+                    .flatMap(clerk -> found.filter(
+                                    caseEntity -> actor.worksAtCounter() && clerk.equals(actor.personId())
+                                            || rights.baseVisibility(actor, caseEntity, cases)
+                                                    .isPresent())
                             .map(caseEntity -> new CounterFiling(clerk, caseEntity.applicant())));
         });
     }
@@ -148,11 +170,17 @@ public final class DefaultCaseService implements CaseService {
 
     @Override
     public List<Summary> list(Actor actor, String query, int offset, int limit) {
+        Map<String, Principal> principals = mandates.listPrincipals(actor).stream()
+                .collect(Collectors.toMap(Principal::id, principal -> principal));
         return transactions.run(connection -> {
             CaseRepository cases = new CaseRepository(connection);
+            CaseRepository.Represented represented = new CaseRepository.Represented(
+                    principals.keySet(),
+                    file -> MandatePolicy.covers(connection, principals.get(file.applicant()), file));
             List<CaseEntity> found = CaseAccessPolicy.canSeeAllCases(actor)
                     ? cases.findAll(query, offset, limit)
-                    : cases.findVisibleTo(actor, ActorAuthority.of(actor).workScopes(), query, offset, limit);
+                    : cases.findVisibleTo(
+                            actor, ActorAuthority.of(actor).workScopes(), represented, query, offset, limit);
             return found.stream().map(CaseEntity::summary).toList();
         });
     }

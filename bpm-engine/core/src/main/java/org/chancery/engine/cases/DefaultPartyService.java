@@ -146,8 +146,7 @@ public record DefaultPartyService(
         if (hasWorkedOn(connection, file, actor.personId())) {
             throw new NotPermitted("party.worked-on-case", Map.of());
         }
-        assurance.requireIdentity(
-                files.process(file.definitionId()).assurance(), actor.personId(), List.of(), Map.of());
+        assurance.requireIdentity(files.process(file.definitionId()).assurance(), actor, List.of(), Map.of());
         return new Invitation(
                 party,
                 file.definitionId(),

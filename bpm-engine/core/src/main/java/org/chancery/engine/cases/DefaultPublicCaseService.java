@@ -95,7 +95,10 @@ public final class DefaultPublicCaseService implements PublicCaseService {
         return transactions.run(connection -> new CaseRepository(connection)
                 .findByNumber(caseNumber)
                 .filter(found -> found.applicant().equals(actor.personId())
-                        || new CaseRepository(connection).findFiler(caseNumber).equals(Optional.of(actor.personId())))
+                        || actor.worksAtCounter()
+                                && new CaseRepository(connection)
+                                        .findFiler(caseNumber)
+                                        .equals(Optional.of(actor.personId())))
                 .flatMap(found -> code(connection, found))
                 .map(code -> code.replaceAll("(.{4})(?=.)", "$1-")));
     }

@@ -104,7 +104,8 @@ public final class DefaultModelService implements DeployedModels {
                     titles,
                     summaries,
                     form,
-                    process.placement());
+                    process.placement(),
+                    process.applicants());
         });
     }
 

@@ -72,7 +72,7 @@ record AnswerCorrector(
         }
         AssuranceRequirement required =
                 context.models().files().process(file.definitionId()).assurance();
-        assurance.requireIdentity(required, applicant.actor().personId(), List.of(), Map.of());
+        assurance.requireIdentity(required, applicant.actor(), List.of(), Map.of());
         FormSchema form = new FormSchema("", fields);
         SubmittedPersonalData values = SubmittedPersonalData.of(
                 form, input.validate(form, corrections), CaseSubjectIds.of(file), key -> true, list -> new TreeMap<>());

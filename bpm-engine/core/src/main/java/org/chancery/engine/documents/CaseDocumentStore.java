@@ -135,7 +135,7 @@ record CaseDocumentStore(
     private Actor ownerOfUpload(Connection connection, Actor actor, String number) {
         CaseRepository cases = new CaseRepository(connection);
         return cases.findFiler(number)
-                .filter(actor.personId()::equals)
+                .filter(filer -> filer.equals(actor.personId()) && actor.worksAtCounter())
                 .filter(clerk ->
                         new AppealRepository(connection).findByNewCase(number).isEmpty())
                 .flatMap(clerk -> cases.findByNumber(number))

@@ -12,6 +12,7 @@ import org.chancery.engine.admin.ServiceSuspensionRepository;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.form.FormSchema;
@@ -127,6 +128,11 @@ record OperatonCaseRuntime(EngineComponents components) implements CaseRuntime {
             int retries = Objects.requireNonNullElse(task.getRetries(), attempts) - 1;
             externalTasks().handleFailure(taskId, worker, reason, Math.max(retries, 0), retryDelay.toMillis());
         }
+    }
+
+    @Override
+    public Actor resolveActor(Connection connection, Actor user, CaseEntity caseEntity) {
+        return new MandatePolicy(components.shard()).resolve(connection, user, caseEntity);
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.chancery.engine.account.AccountTransactions;
 import org.chancery.engine.account.AssurancePolicy;
 import org.chancery.engine.account.DefaultAccountService;
 import org.chancery.engine.account.DefaultIdentityBindingService;
+import org.chancery.engine.account.DefaultMandateService;
 import org.chancery.engine.account.SecurityNoticeDispatcher;
 import org.chancery.engine.admin.DefaultProcessAdminService;
 import org.chancery.engine.admin.MigrationDeviationRecorder;
@@ -20,6 +21,7 @@ import org.chancery.engine.admin.NonPersonalTextValidator;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.IdentityBindingService;
 import org.chancery.engine.api.account.LoginService;
+import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.account.OrganisationService;
 import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.bundle.ServiceBundle;
@@ -46,6 +48,7 @@ import org.chancery.engine.api.transparency.PublicCaseService;
 import org.chancery.engine.appeal.CaseReopener;
 import org.chancery.engine.appeal.DefaultAppealService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.cases.CaseGroupRecorder;
 import org.chancery.engine.cases.CaseLifecycleListener;
 import org.chancery.engine.cases.CaseOpeningHandler;
@@ -427,8 +430,12 @@ public final class EngineBootstrap {
 
         return new Components(
                 services,
-                new ExceptionTranslator(deployer.recordDenials(
-                        new AuthorizationInterceptor(config.clock(), new StaffPositionInterceptor(shard, services)))),
+                new ExceptionTranslator(deployer.recordDenials(new AuthorizationInterceptor(
+                        config.clock(),
+                        new MandateInterceptor(
+                                transactions,
+                                new MandatePolicy(shard),
+                                new StaffPositionInterceptor(shard, services))))),
                 new LeaderTaskScheduler(leaderTasks, config.timers().leaderTasks()),
                 prefetcher,
                 context.stopActions(),
@@ -496,6 +503,7 @@ public final class EngineBootstrap {
         var accounts = new DefaultAccountService(accountChanges, organisation);
         c.services().register(AccountService.class, accounts);
         c.services().register(IdentityBindingService.class, new DefaultIdentityBindingService(accountChanges));
+        c.services().register(MandateService.class, new DefaultMandateService(accountChanges, c));
         c.leaderTasks().add(accounts::destroyErasedKeys);
         c.leaderTasks().add(new SecurityNoticeDispatcher(accountChanges, config.channels()));
         c.leaderTasks().add(new UnclaimableTaskMonitor(transactions, c.engine().getRuntimeService(), c.clock()));

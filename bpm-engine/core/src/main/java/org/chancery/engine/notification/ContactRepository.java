@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.Contact;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
@@ -30,6 +31,11 @@ record ContactRepository(Connection connection) {
     private static final String VERIFICATION_SUFFIX = "-offered";
 
     private record ContactRow(String channel, String language, String caseNumber) {}
+
+    /** See {@link MandatePolicy#findAddressee}. */
+    String findAddressee(CaseEntity file, String recipient) {
+        return new MandatePolicy(AccountContactSession.current().shard()).findAddressee(connection, file, recipient);
+    }
 
     /** Returns the channels through which the person is notified. */
     List<String> channels(String person) {

@@ -14,12 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationChannel.Outcome;
 import org.chancery.engine.api.notification.NotificationService;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.notification.ContactRepository.AddressCase;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
@@ -36,6 +39,7 @@ import org.chancery.ledger.SubjectKeyStore;
 public record DefaultNotificationService(
         TransactionRunner transactions,
         SubjectKeyStore keys,
+        MandatePolicy mandates,
         List<NotificationChannel> senders,
         InstantSource clock,
         Duration retention)
@@ -49,14 +53,44 @@ public record DefaultNotificationService(
 
     @Override
     public List<CaseNotification> list(Actor actor, int limit) {
-        return transactions.run(connection -> new NotificationRepository(connection)
-                .findByApplicant(actor.personId(), oldestListed(), Math.clamp(limit, 1, MAX_RESULTS)));
+        int most = Math.clamp(limit, 1, MAX_RESULTS);
+        return transactions.run(connection -> findWithCompanies(
+                        connection,
+                        actor,
+                        recipient ->
+                                new NotificationRepository(connection).findByApplicant(recipient, oldestListed(), most))
+                .sorted(NEWEST_FIRST)
+                .limit(most)
+                .toList());
+    }
+
+    private Stream<CaseNotification> findWithCompanies(
+            Connection connection, Actor actor, Function<String, List<CaseNotification>> byRecipient) {
+        return Stream.concat(
+                byRecipient.apply(actor.personId()).stream(), findForCompanies(connection, actor, byRecipient));
+    }
+
+    /** A company has no account, so those who may act for it share its notifications. */
+    private Stream<CaseNotification> findForCompanies(
+            Connection connection, Actor actor, Function<String, List<CaseNotification>> byRecipient) {
+        return mandates.listPrincipals(actor).stream()
+                .filter(Principal::isCompany)
+                .flatMap(company -> byRecipient.apply(company.id()).stream()
+                        .filter(notification -> new CaseRepository(connection)
+                                .findSummary(notification.caseNumber())
+                                .filter(file -> MandatePolicy.covers(connection, company, file))
+                                .isPresent()));
     }
 
     @Override
     public int unreadCount(Actor actor) {
-        return transactions.run(
-                connection -> new NotificationRepository(connection).countUnread(actor.personId(), oldestListed()));
+        return transactions.run(connection -> {
+            NotificationRepository notifications = new NotificationRepository(connection);
+            return notifications.countUnread(actor.personId(), oldestListed())
+                    + (int) findForCompanies(
+                                    connection, actor, company -> notifications.findUnread(company, oldestListed()))
+                            .count();
+        });
     }
 
     private Instant oldestListed() {
@@ -67,7 +101,8 @@ public record DefaultNotificationService(
     public void markRead(Actor actor, Set<String> ids) {
         runAs(actor, connection -> {
             NotificationRepository notifications = new NotificationRepository(connection);
-            List<CaseNotification> read = notifications.findUnread(actor.personId(), oldestListed()).stream()
+            List<CaseNotification> read = findWithCompanies(
+                            connection, actor, recipient -> notifications.findUnread(recipient, oldestListed()))
                     .filter(notification -> ids.contains(notification.id()))
                     .toList();
             read.forEach(notification -> notifications.markRead(notification, clock.instant()));

@@ -241,7 +241,8 @@ record NotificationRepository(Connection connection) {
     }
 
     private void enqueue(CaseEntity file, String recipient, int number, Instant at) {
-        for (String channel : new ContactRepository(connection).channels(recipient)) {
+        ContactRepository contacts = new ContactRepository(connection);
+        for (String channel : contacts.channels(contacts.findAddressee(file, recipient))) {
             new NotificationOutboxRepository(connection).enqueue(file.number(), number, channel, at);
         }
     }

@@ -9,6 +9,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationService;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.spi.cases.CaseExtension;
@@ -43,6 +44,7 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
                         new DefaultNotificationService(
                                 c.transactions(),
                                 c.keys(),
+                                new MandatePolicy(c.shard()),
                                 channels,
                                 c.clock(),
                                 c.config().retention().notifications()),

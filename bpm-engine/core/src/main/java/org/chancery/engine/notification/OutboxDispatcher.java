@@ -138,7 +138,8 @@ public final class OutboxDispatcher implements Runnable {
         CaseEntity file =
                 new CaseRepository(connection).findByNumber(item.caseNumber()).orElseThrow();
         String recipient = new NotificationRepository(connection).findRecipient(item.caseNumber(), item.number());
-        return new ContactRepository(connection).isWanted(recipient, channel.name())
+        ContactRepository contacts = new ContactRepository(connection);
+        return contacts.isWanted(contacts.findAddressee(file, recipient), channel.name())
                 && !keys.isErased(recipient)
                 && new PartyRepository(connection)
                         .findSubjectId(file, recipient)
@@ -150,11 +151,13 @@ public final class OutboxDispatcher implements Runnable {
     private Optional<Envelope> buildMessage(Connection connection, Item item) {
         CaseNotification notification = new NotificationRepository(connection).get(item.caseNumber(), item.number());
         String recipient = new NotificationRepository(connection).findRecipient(item.caseNumber(), item.number());
-        return new ContactRepository(connection)
-                .findByApplicant(recipient, keys).stream()
-                        .filter(contact -> contact.channel().equals(channel.name()))
-                        .findFirst()
-                        .map(to -> new Envelope(to, notification, findTexts(notification, to.languages())));
+        CaseEntity file =
+                new CaseRepository(connection).findSummary(item.caseNumber()).orElseThrow();
+        ContactRepository contacts = new ContactRepository(connection);
+        return contacts.findByApplicant(contacts.findAddressee(file, recipient), keys).stream()
+                .filter(contact -> contact.channel().equals(channel.name()))
+                .findFirst()
+                .map(to -> new Envelope(to, notification, findTexts(notification, to.languages())));
     }
 
     private Map<String, Map<String, String>> findTexts(CaseNotification notification, List<String> languages) {

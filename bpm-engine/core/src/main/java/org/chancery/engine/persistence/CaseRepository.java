@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
@@ -207,25 +209,35 @@ public record CaseRepository(Connection connection) implements CaseStore {
                         rootIds.toArray());
     }
 
+    /** The ids of a user's principals, and which of their cases the user may see. */
+    public record Represented(Set<String> applicants, Predicate<CaseEntity> covered) {}
+
     /**
-     * Returns, newest first, the user's own cases, cases within the scopes in which one of their groups has or had a
+     * Returns, newest first, the user's own and represented cases, cases within the scopes in which one of their groups has or had a
      * task and, for a city operator, the city's cases.
      *
      * @param query part of the number or title, case-insensitive; empty for all
      */
-    public List<CaseEntity> findVisibleTo(Actor actor, List<WorkScope> scopes, String query, int offset, int limit) {
+    public List<CaseEntity> findVisibleTo(
+            Actor actor, List<WorkScope> scopes, Represented represented, String query, int offset, int limit) {
         return archive()
-                .query(projection ->
-                        new CaseRepository(projection).queryVisibleTo(actor, scopes, query, offset, limit));
+                .query(projection -> new CaseRepository(projection)
+                        .queryVisibleTo(actor, scopes, represented, query, offset, limit));
     }
 
-    private List<CaseEntity> queryVisibleTo(Actor actor, List<WorkScope> scopes, String query, int offset, int limit) {
+    private List<CaseEntity> queryVisibleTo(
+            Actor actor, List<WorkScope> scopes, Represented represented, String query, int offset, int limit) {
         List<Object> values = new ArrayList<>(List.of(actor.personId()));
         StringBuilder conditions = new StringBuilder();
         // Without this rare condition, a citizen's query uses the index of applicants.
         if (Jdbc.exists(connection, "select 1 from CH_PARTY where PERSON_ID_ = ?", actor.personId())) {
             conditions.append(" or c." + JOINED_BY);
             values.add(actor.personId());
+        }
+        if (!represented.applicants().isEmpty()) {
+            conditions.append(" or c.APPLICANT_ in ("
+                    + placeholders(represented.applicants().size()) + ")");
+            values.addAll(represented.applicants());
         }
         if (actor.hasRole(Actor.Role.CITY_OPERATOR)) {
             conditions.append(" or c.APPLICANT_ = ?");
@@ -247,7 +259,12 @@ public record CaseRepository(Connection connection) implements CaseStore {
                     page("(c.APPLICANT_ = ?" + conditions + ")", new ArrayList<>(values), query, from, size);
             for (CaseEntity candidate : page) {
                 boolean allowed = candidate.applicant().equals(actor.personId())
-                        || findAccessVeto(candidate, actor).isEmpty();
+                        || (represented.applicants().contains(candidate.applicant())
+                                        && new PartyRepository(connection)
+                                                .findName(candidate.number(), actor.personId())
+                                                .isEmpty()
+                                ? represented.covered().test(candidate)
+                                : findAccessVeto(candidate, actor).isEmpty());
                 if (allowed && ++visible > skipped && found.size() < wanted) {
                     found.add(candidate);
                 }

@@ -33,6 +33,9 @@ import org.operaton.bpm.engine.ManagementService;
  */
 public final class RestCommandHandler {
 
+    /** The request header with the id of the company or person for whom the caller applies. */
+    public static final String PRINCIPAL_HEADER = "Chancery-Principal";
+
     private static final Pattern START = Pattern.compile("process-definition/key/([^/]+)/(?:start|submit-form)");
     private static final Pattern JOB = Pattern.compile("job/([^/]+)/(execute|retries)");
     private static final Pattern TASK = Pattern.compile("task/([^/]+)/(claim|unclaim|complete|submit-form)");
@@ -99,7 +102,10 @@ public final class RestCommandHandler {
         rejectUnknownMembers(body, "variables");
         String key = Optional.ofNullable(request.getHeader("Idempotency-Key"))
                 .orElseGet(() -> UUID.randomUUID().toString());
-        String number = cases.start(actor, service, body.variables(), key);
+        String principal = request.getHeader(PRINCIPAL_HEADER);
+        String number = principal == null
+                ? cases.start(actor, service, body.variables(), key)
+                : cases.startForPrincipal(actor, principal, service, body.variables(), key);
         String shard = shards.shardOfCase(number); // the jurisdiction's shard, which may not be the requested one
         // For a repeated or forwarded submission, no commit on this thread has set the leaf header.
         if (!shard.equals(requestedShard) || !response.containsHeader(RequestTraceContext.LEAF_HEADER)) {

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.IdentityBindingService;
+import org.chancery.engine.api.account.MandateService;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
@@ -59,6 +61,33 @@ public interface CrossShardCaseService extends CaseService, CoreCrossShardServic
         shards().main()
                 .service(IdentityBindingService.class)
                 .addNotice(applicant.personId(), SecurityNotice.Type.FILED_AT_COUNTER);
+        return number;
+    }
+
+    /** Tells the principal, so that nothing is done in their name without their knowledge. */
+    @Override
+    default String startForPrincipal(
+            Actor agent, String principalId, String service, Map<String, Object> form, String idempotencyKey) {
+        Principal principal = shards().main()
+                .service(MandateService.class)
+                .findPrincipal(agent.personId(), principalId)
+                .orElseThrow(() -> new EngineException.NotPermitted("mandate.missing", Map.of()));
+        String number = submit(
+                agent,
+                principal.isCompany() ? agent : principal.representedBy(agent),
+                service,
+                form,
+                idempotencyKey,
+                cases -> cases.startForPrincipal(agent, principalId, service, form, idempotencyKey));
+        if (!principal.legalRepresentative()) {
+            String notified = shards().main()
+                    .service(MandateService.class)
+                    .findLegalRepresentative(principalId)
+                    .orElse(principalId);
+            shards().main()
+                    .service(IdentityBindingService.class)
+                    .addNotice(notified, SecurityNotice.Type.FILED_BY_AGENT);
+        }
         return number;
     }
 

@@ -250,7 +250,7 @@ public final class DefaultUserTaskService implements UserTaskService {
         Map<String, Object> values = input.validate(form, entered, shown);
         if (permissions.assignment().groups().isEmpty()) {
             for (AssuranceRequirement requirement : requirementsOf(connection, task)) {
-                assurance.requireIdentity(requirement, actor.personId(), form.fields(), values);
+                assurance.requireIdentity(requirement, actor, form.fields(), values);
                 assurance.requirePresence(requirement, actor, actor.personId());
             }
         }

@@ -11,14 +11,18 @@ public final class OwnCaseCheck {
 
     private OwnCaseCheck() {}
 
-    /** Returns whether the employee is the case's applicant, filer or party. Needs a transaction in any shard. */
+    /** Returns whether the employee is the case's applicant, filer or party, or may act for its applicant. Needs a transaction in any shard. */
     public static boolean isOwnCase(Connection connection, CaseEntity file, String employee) {
         Set<String> participants = new PartyRepository(connection).findParticipants(file);
         return participants.contains(employee)
                 || TaskAuthorizationSession.current()
                         .accounts()
                         .findPrivateAccount(employee)
-                        .filter(participants::contains)
+                        .filter(account -> participants.contains(account)
+                                || TaskAuthorizationSession.current()
+                                        .mandates()
+                                        .findPrincipal(connection, account, file)
+                                        .isPresent())
                         .isPresent();
     }
 

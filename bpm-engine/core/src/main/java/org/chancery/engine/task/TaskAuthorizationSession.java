@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.identity.ActorContext;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.operaton.InterventionGuard;
@@ -124,6 +125,10 @@ public final class TaskAuthorizationSession implements InterventionGuard {
 
     AccountService accounts() {
         return shard.main().services().service(AccountService.class);
+    }
+
+    MandatePolicy mandates() {
+        return new MandatePolicy(shard);
     }
 
     Instant now() {

@@ -119,7 +119,7 @@ public final class LedgerRecordFactory {
                         .map(CasePseudonymRegistry.CaseIdentity::number)
                         .distinct()
                         .toList(),
-                ActorContext.current().map(Actor::personId),
+                ActorContext.current().map(Actor::actingPersonId),
                 fresh,
                 transitions.withheld().isEmpty() ? new byte[0] : CanonicalJson.write(transitions.withheld()),
                 transaction.images(),
@@ -161,7 +161,11 @@ public final class LedgerRecordFactory {
     }
 
     private static Map<String, String> actorMembers(Actor actor, byte[] salt) {
-        return Map.of("org", actor.organisation(), "key", RecordDigests.personKey(salt, actor.personId()));
+        Map<String, String> members = new TreeMap<>();
+        members.put("org", actor.organisation());
+        members.put("key", RecordDigests.personKey(salt, actor.personId()));
+        actor.agent().ifPresent(agent -> members.put("agent", RecordDigests.personKey(salt, agent.personId())));
+        return members;
     }
 
     /** Creates an engine record without row changes, such as a barrier. */

@@ -5,9 +5,11 @@ import static org.chancery.engine.model.ModelRule.finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
+import org.chancery.engine.api.model.ApplicantRule;
 import org.chancery.engine.api.model.CataloguePlacement.Audience;
 import org.chancery.engine.api.model.TwinTopics;
 import org.chancery.engine.api.module.EngineModule;
@@ -107,6 +109,24 @@ final class ExtensionPropertyRules {
                         processProperty(file, element, ProcessMetadataParser.FEATURED)
                                 .filter(flag -> !flag.matches("true|false")))
                 .map(value -> finding(file, element, "model.placement", Map.of("value", value)));
+    }
+
+    /** Also requires that a field takes a company's name or code only if every applicant is a company. */
+    static Stream<Finding> checkApplicants(ParsedDeployment files, ModelFile file, Element process) {
+        if (!BpmnDom.is(process, "process")) {
+            return Stream.empty();
+        }
+        Set<String> names = BpmnDom.parseNames(
+                BpmnDom.property(process, ProcessMetadataParser.APPLICANTS).orElse(""));
+        Stream<Finding> malformed = names.stream()
+                .filter(name -> !name.matches("[a-z][a-z0-9-]{0,63}") || name.matches("public|businesses|government"))
+                .map(name -> finding(file, process, "model.applicants", Map.of("value", name)));
+        Stream<Finding> unfilled = BpmnDom.walk(process)
+                .flatMap(step -> BpmnDom.formKey(step).map(files.forms()::get).stream())
+                .flatMap(form -> form.fields().stream())
+                .filter(field -> field.takesCompany() && !names.equals(Set.of(ApplicantRule.COMPANIES)))
+                .map(field -> finding(file, process, "model.company-field", Map.of("field", field.key())));
+        return Stream.concat(malformed, unfilled);
     }
 
     /** Requires that the name and number which a process binds to an account are those that its clerks have seen. */

@@ -51,6 +51,7 @@ public final class ModelRuleChecker {
             ModelRule.eachElement(ExtensionPropertyRules::checkRetention),
             ModelRule.eachElement(ExtensionPropertyRules::checkAssurance),
             ModelRule.eachElement(ExtensionPropertyRules::checkPlacement),
+            ModelRule.eachElement(ExtensionPropertyRules::checkApplicants),
             ModelRule.eachElement(ExtensionPropertyRules::checkBoundIdentity),
             ModelRule.eachElement(ExtensionPropertyRules::checkExOfficio),
             ModelRule.eachElement(ExtensionPropertyRules::checkTaskFlags),

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AssuranceRequirement;
 import org.chancery.engine.api.account.UserAccount.AssuranceLevel;
+import org.chancery.engine.api.model.ApplicantRule;
 import org.chancery.engine.api.model.CataloguePlacement;
 import org.chancery.engine.api.model.CataloguePlacement.Audience;
 import org.chancery.engine.api.model.ModelFiles;
@@ -87,6 +88,9 @@ public final class ProcessMetadataParser implements ProcessParser {
 
     /** Extension property of the process, see {@link CataloguePlacement#featured}. */
     static final String FEATURED = "featured";
+
+    /** Extension property of the process: the {@link ApplicantRule#names}. */
+    static final String APPLICANTS = "applicants";
 
     private static final int MAX_RETENTION_DAYS = 36_525;
 
@@ -195,7 +199,9 @@ public final class ProcessMetadataParser implements ProcessParser {
                 start.isEmpty() && declaresExOfficio(process),
                 start.isPresent() && BpmnDom.property(process, REVIEWS_APPEALS).equals(Optional.of("true")),
                 parseAssurance(process),
-                parsePlacement(process));
+                parsePlacement(process),
+                new ApplicantRule(
+                        parseKeys(BpmnDom.property(process, APPLICANTS).orElse(""))));
     }
 
     private static CataloguePlacement parsePlacement(Element process) {

@@ -35,6 +35,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ProcessMetadataParser.ASSURANCE,
             ProcessMetadataParser.PAYOUT,
             ProcessMetadataParser.AUDIENCE,
+            ProcessMetadataParser.APPLICANTS,
             ProcessMetadataParser.FEATURED,
             ProcessMetadataParser.EX_OFFICIO);
     private static final Set<String> OF_WORKER = Set.of(

@@ -3,6 +3,7 @@ package org.chancery.engine.scenario;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.cases.PartyService;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.identity.ActorContext;
@@ -20,6 +22,8 @@ import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.scenario.ScenarioActors;
@@ -41,6 +45,10 @@ public final class ScenarioDriver {
     private final ScenarioJobRunner jobs;
     private final ScenarioIdentities identities;
     private final List<ScenarioCase> cases = new ArrayList<>();
+
+    /** The applicants that are companies, by case number. */
+    private final Map<String, Actor> companies = new HashMap<>();
+
     private int current = -1;
 
     public ScenarioDriver(ScenarioEnvironment environment) {
@@ -53,13 +61,17 @@ public final class ScenarioDriver {
         return environment;
     }
 
+    /** Returns the applicant of the current case. */
     public Actor applicant() {
-        return identities.applicant();
+        return findCurrentCase()
+                .map(known -> companies.get(known.number()))
+                .map(company -> company.withSecondFactorAt(environment.clock().instant()))
+                .orElseGet(identities::applicant);
     }
 
     /** @param name see {@link ScenarioActors#named} */
     Actor actor(String name) {
-        return identities.actor(name);
+        return name.equals(Actor.PUBLIC) ? applicant() : identities.actor(name);
     }
 
     /** @param identifier empty to leave the applicant with an account that is not verified */
@@ -99,6 +111,13 @@ public final class ScenarioDriver {
 
     /** Makes a case that the last action started the current one. */
     public void addCase(String number) {
+        environment
+                .transactions()
+                .run(connection -> EngineTransaction.of(connection).cases().findSummary(number))
+                .map(CaseEntity::applicant)
+                .filter(applicant -> Principal.findCompanyCode(applicant).isPresent())
+                .ifPresent(company -> companies.put(
+                        number, new Actor(company, Actor.PUBLIC, ScenarioActors.APPLICANT.roles(), Set.of())));
         cases.add(new ScenarioCase(environment, number));
         current = cases.size() - 1;
     }
@@ -122,12 +141,18 @@ public final class ScenarioDriver {
     void submit(String service, Map<String, Object> values, boolean verify) {
         List<FormField> fields = parseFields(startForm(service));
         Map<String, Object> sent = ScenarioValueCodec.toFormValues(fields, values);
-        if (verify && needsIdentity(findService(service).definitionId())) {
+        ModelService.Service offered = findService(service);
+        boolean verifies = verify && needsIdentity(offered.definitionId());
+        if (verifies) {
             identities.verifyApplicant(fields, sent);
+        }
+        Actor applicant = identities.chooseEligible(offered.applicants(), fields, sent);
+        if (verifies && Principal.findCompanyCode(applicant.personId()).isPresent()) {
+            identities.verify(applicant, fields, sent);
         }
         addCase(environment
                 .cases()
-                .start(applicant(), service, sent, UUID.randomUUID().toString()));
+                .start(applicant, service, sent, UUID.randomUUID().toString()));
         jobs.runUntilIdle();
     }
 

@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.IdentityBindingService;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.model.ApplicantRule;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 
@@ -21,6 +23,9 @@ import org.chancery.engine.spi.scenario.ScenarioActors;
 final class ScenarioIdentities {
 
     private static final String DEFAULT_NAME = "Applicant";
+
+    /** Applies if the form names no company. */
+    private static final String DEFAULT_COMPANY = "91440300MA5G7HKP74";
 
     private final ScenarioEnvironment environment;
     private Optional<Actor> applicant = Optional.empty();
@@ -40,6 +45,28 @@ final class ScenarioIdentities {
         return actor.hasRole(Actor.Role.APPLICANT)
                 ? actor.withSecondFactorAt(environment.clock().instant())
                 : actor;
+    }
+
+    /**
+     * Returns an applicant whom the service accepts: the usual one, as a member of a public body if need be, or the
+     * company that the form names. A company's name is not compared with any register.
+     */
+    Actor chooseEligible(ApplicantRule rule, List<FormField> fields, Map<String, Object> values) {
+        Actor usual = applicant();
+        if (rule.allows(usual)) {
+            return usual;
+        }
+        if (!rule.allowsCompanies()) {
+            return new Actor(
+                    usual.personId(), rule.publicBodies().getFirst(), usual.roles(), Set.of(), usual.secondFactorAt());
+        }
+        String code = fields.stream()
+                .filter(field -> field.fromAccount().equals(FormField.COMPANY_CODE))
+                .flatMap(field -> Stream.ofNullable(values.get(field.key())))
+                .map(Object::toString)
+                .findFirst()
+                .orElse(DEFAULT_COMPANY);
+        return new Actor(Principal.companyId(code), Actor.PUBLIC, usual.roles(), Set.of(), usual.secondFactorAt());
     }
 
     void verifyApplicant(String identifier) {

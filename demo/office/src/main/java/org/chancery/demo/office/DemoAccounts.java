@@ -43,6 +43,8 @@ public final class DemoAccounts {
     public static final List<DemoUser> ALL = List.of(
             new DemoUser("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
             new DemoUser("buyer", "何雨桐", "He Yutong", "public", Role.APPLICANT, Set.of()),
+            new DemoUser("official", "孟凡", "Meng Fan", "office", Role.APPLICANT, Set.of()),
+            new DemoUser("bailiff", "武毅", "Wu Yi", "court", Role.APPLICANT, Set.of()),
             clerk("registrar", "王敏", "Wang Min", "amr"),
             clerk("registrar2", "李明", "Li Ming", "amr"),
             new DemoUser("supervisor", "张华", "Zhang Hua", "amr", Role.SUPERVISOR, Set.of("amr")),

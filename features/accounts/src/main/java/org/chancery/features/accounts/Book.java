@@ -76,8 +76,10 @@ public record Book(
      * @param perCase whether each case has its own account, whose key is the case number
      * @param maxDebit the largest single debit, in minor units
      * @param register the register whose entry with the account's key describes it on screens
+     * @param holderAccess whether the holder of that entry sees the balance
      */
-    public record AccountType(Overdraft overdraft, boolean perCase, long maxDebit, Optional<String> register) {}
+    public record AccountType(
+            Overdraft overdraft, boolean perCase, long maxDebit, Optional<String> register, boolean holderAccess) {}
 
     public static String typeOf(String account) {
         return account.split(":", 2)[0];

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.features.accounts.bank.Bank;
@@ -19,6 +20,7 @@ public interface PaymentService {
      * the open requests that another party has to pay.
      */
     @Permission(Permission.Check.OBJECT)
+    @AllowsAgents
     List<Payment> list(Actor actor, String caseNumber);
 
     /** Returns up to 250 of a book's orders that no statement has confirmed, oldest first, for staff who may read it. */

@@ -6,6 +6,7 @@ import static org.chancery.engine.api.Permission.Check.PUBLIC;
 import java.util.List;
 import java.util.SortedSet;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 
@@ -24,6 +25,7 @@ public interface EndorsementService {
 
     /** Returns the case's open steps, if the user may see the case. */
     @Permission(OBJECT)
+    @AllowsAgents
     List<Progress> list(Actor actor, String caseNumber);
 
     /**

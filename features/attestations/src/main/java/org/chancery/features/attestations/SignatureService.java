@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -25,10 +26,12 @@ public interface SignatureService {
 
     /** Returns the documents of a case, oldest first, including those that a later version has replaced. */
     @Permission(OBJECT)
+    @AllowsAgents
     List<Summary> list(Actor actor, @RouteByCase String caseNumber);
 
     /** @throws EngineException.NotPermitted if someone in it has been erased, or the access policy refuses a field */
     @Permission(OBJECT)
+    @AllowsAgents
     Content get(Actor actor, @RouteByCase String caseNumber, int number);
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.Permission;
@@ -44,14 +45,17 @@ public interface RatingService {
      */
     @Permission(OBJECT)
     @Command("ratings.rate")
+    @AllowsAgents
     void rate(Actor actor, @RouteByCase String caseNumber, Grade grade, String comment, String phone);
 
     /** Returns whether the user may {@link #rate} the case. Always false unless they are the applicant. */
     @Permission(OBJECT)
+    @AllowsAgents
     boolean canRate(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns the applicant's own rating of a case; empty for other users. */
     @Permission(OBJECT)
+    @AllowsAgents
     Optional<Rating> find(Actor actor, @RouteByCase String caseNumber);
 
     /**

@@ -3,10 +3,12 @@ package org.chancery.console.account;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.UserAccount;
 
 /**
@@ -17,9 +19,17 @@ public final class DisplayNameResolver {
 
     private final AccountStore accounts;
     private final Predicate<String> erased;
+    private final Function<String, Optional<String>> companies;
 
     /** @param erased tests whether the subject key for a person id was destroyed */
     public DisplayNameResolver(AccountStore accounts, Predicate<String> erased) {
+        this(accounts, erased, Principal::findCompanyCode);
+    }
+
+    /** @param companies returns the name for a company's id, and nothing for a person's */
+    public DisplayNameResolver(
+            AccountStore accounts, Predicate<String> erased, Function<String, Optional<String>> companies) {
+        this.companies = companies;
         this.accounts = accounts;
         this.erased = erased;
     }
@@ -27,12 +37,20 @@ public final class DisplayNameResolver {
     /** Returns the person's name, unless the person is unknown or erased. */
     public Optional<String> name(String personId, Locale locale) {
         try {
-            return accounts.findByPersonId(personId)
-                    .filter(account -> !erased.test(personId))
-                    .flatMap(account -> name(account, locale));
+            return companies
+                    .apply(personId)
+                    .or(() -> accounts.findByPersonId(personId)
+                            .filter(account -> !erased.test(personId))
+                            .flatMap(account -> name(account, locale)));
         } catch (EngineException unavailable) { // no view should fail because of a name
             return Optional.empty();
         }
+    }
+
+    public boolean isStaff(String personId) {
+        return accounts.findByPersonId(personId)
+                .filter(account -> !account.actor().belongsToPublic())
+                .isPresent();
     }
 
     /** Returns the message key to display when there is no name. */

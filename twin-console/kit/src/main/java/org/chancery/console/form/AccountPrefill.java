@@ -2,9 +2,11 @@ package org.chancery.console.form;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.node.Engine;
 import tools.jackson.databind.JsonNode;
@@ -35,6 +37,16 @@ public final class AccountPrefill {
                 account.profile().verifiedIdentifier(),
                 "email",
                 account.email().orElse(""));
+    }
+
+    /** For a company, the person in a form is the user. For another person it is the principal, whose contacts stay private. */
+    public static Map<String, String> valuesOf(UserAccount user, Optional<Principal> principal) {
+        Map<String, String> values = new HashMap<>(valuesOf(user));
+        principal.ifPresent(found -> {
+            values.put(found.isCompany() ? "companyName" : NAME, found.name(MessageBundles.CHINESE));
+            values.put(found.isCompany() ? "companyCode" : "identifier", found.identifier());
+        });
+        return values;
     }
 
     /**

@@ -13,6 +13,7 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.cases.CaseView;
@@ -58,33 +59,36 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
         this.documentPanels = documentPanels;
     }
 
-    /** Uses only what the tracking code discloses, because a counter clerk may not see the case. */
+    /** Uses only what the tracking code discloses, because a counter clerk may not see the case. An agent gets no code, since it would outlast their mandate. */
     @Override
     public void setParameter(BeforeEvent event, String number) {
         PublicCaseService tracking = engine.service(PublicCaseService.class);
         Actor user = CurrentUser.actor();
-        String code =
-                tracking.findTrackingCode(user, number).orElseThrow(() -> new EngineException.NotFound("case", number));
-        CaseService.Summary summary = tracking.track(number, code);
-        boolean atCounter = engine.cases()
-                .findCounterFiling(user, number)
-                .filter(filing -> filing.clerk().equals(user.personId()))
-                .isPresent();
+        Optional<String> code = tracking.findTrackingCode(user, number);
+        CaseService.Summary summary = code.map(known -> tracking.track(number, known))
+                .or(() -> engine.cases()
+                        .findPrincipal(user, number)
+                        .map(any -> engine.cases().summary(user, number)))
+                .orElseThrow(() -> new EngineException.NotFound("case", number));
+        boolean atCounter = code.isPresent()
+                && engine.cases()
+                        .findCounterFiling(user, number)
+                        .filter(filing -> filing.clerk().equals(user.personId()))
+                        .isPresent();
         removeAll();
         Div panel = Widgets.box(
                 "confirmation",
                 new H1(t("applied.title")),
                 new Paragraph(t(atCounter ? "counter.number" : "applied.number")),
-                Widgets.span("case-number", number),
-                new Paragraph(t("track.code")),
-                Widgets.span("tracking-code", code));
+                Widgets.span("case-number", number));
+        code.ifPresent(known -> panel.add(new Paragraph(t("track.code")), Widgets.span("tracking-code", known)));
         panel.getElement().setAttribute("role", "status");
         add(panel);
         if (atCounter) {
             CounterFilingPanel names = new CounterFilingPanel(engine.cases(), people);
             names.show(summary, true);
             add(names, new Paragraph(t("counter.hand-over")));
-            if (tracking.waitsForApplicant(number, code)) {
+            if (tracking.waitsForApplicant(number, code.orElseThrow())) {
                 add(paragraph("inset", t("counter.action-needed")));
             }
         } else {
@@ -103,9 +107,8 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
         add(nextSteps(serviceTexts));
         summary.statutory()
                 .ifPresent(limit -> add(paragraph("hint", t("applied.statutory", time.longDate(limit, getLocale())))));
-        add(
-                new Paragraph(t("applied.action-needed")),
-                new Paragraph(PortalPaths.link(PortalPaths.TRACK, t("applied.track"))));
+        add(new Paragraph(t("applied.action-needed")));
+        code.ifPresent(any -> add(new Paragraph(PortalPaths.link(PortalPaths.TRACK, t("applied.track")))));
         if (atCounter) {
             add(Widgets.styled(new RouterLink(t("counter.next"), CounterView.class), "action", "primary"));
         } else {

@@ -14,11 +14,14 @@ import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseListView;
 import org.chancery.console.form.AccountPrefill;
+import org.chancery.console.form.SuggestionProvider;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
@@ -26,9 +29,11 @@ import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.cases.ApplicationDraftService;
 import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 
 /**
@@ -47,6 +52,11 @@ public class ApplicationFormView extends AbstractConsoleView
     private static final String AGAIN_PARAMETER = "again";
 
     private static final int MAX_LINKED_KEY_LENGTH = 128;
+    private static final String DRAFT_PRINCIPAL = "$principal";
+
+    /** The query parameter with which the user types a key instead of choosing one of their own entries. */
+    private static final String TYPED_PARAMETER = "typed";
+
     private static final String DRAFT_STEP = "$step";
     private static final String DRAFT_EARLIER_CASE = "$earlierCase";
 
@@ -54,6 +64,7 @@ public class ApplicationFormView extends AbstractConsoleView
     private final transient ModelTextCache texts;
     private final transient ErrorMessages errors;
     private final transient Clock clock;
+    private final transient List<SuggestionProvider> suggestions;
     private transient ModelService.Service service;
     private transient ApplicationSteps steps;
     private transient ApplicationSubmitter submitter;
@@ -66,8 +77,14 @@ public class ApplicationFormView extends AbstractConsoleView
     private int firstStep;
     private ApplicationWizard form;
 
-    public ApplicationFormView(Engine engine, ModelTextCache texts, ErrorMessages errors, Clock clock) {
+    public ApplicationFormView(
+            Engine engine,
+            ModelTextCache texts,
+            ErrorMessages errors,
+            Clock clock,
+            List<SuggestionProvider> suggestions) {
         super("apply.title");
+        this.suggestions = suggestions;
         this.engine = engine;
         this.texts = texts;
         this.errors = errors;
@@ -80,9 +97,12 @@ public class ApplicationFormView extends AbstractConsoleView
         Location anyStep = new Location(event.getLocation().getPath(), parameters.excluding(STEP_PARAMETER));
         if (location == null || !location.getPathWithQueryParameters().equals(anyStep.getPathWithQueryParameters())) {
             submitter = ApplicationSubmitter.of(engine, event, key);
-            earlierCase = parameters.getSingleParameter(AGAIN_PARAMETER).filter(number -> submitter.isForSelf());
-            open(key, parameters);
+            earlierCase = parameters.getSingleParameter(AGAIN_PARAMETER).filter(number -> !submitter.isAtCounter());
             location = anyStep;
+            open(key, parameters);
+        }
+        if (form == null) { // the user has yet to say whom they apply for
+            return;
         }
         form.showStep(parameters
                 .getSingleParameter(STEP_PARAMETER)
@@ -98,12 +118,55 @@ public class ApplicationFormView extends AbstractConsoleView
                 .orElseThrow(NotFoundException::new);
         String title = ModelTextCache.localize(service.titles(), getLocale());
         setPageTitle(title);
+        removeAll();
+        add(Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back"), new H1(title));
+        form = null;
+        if (chooseApplicant(parameters)) {
+            showForm(parameters, findDraft());
+        }
+    }
+
+    /** Returns false if it has asked the user, or has told them that they cannot apply. */
+    private boolean chooseApplicant(QueryParameters parameters) {
+        List<Principal> principals = submitter.findPrincipals(service);
+        boolean self = service.applicants().allows(submitter.applicant());
+        Optional<String> named = parameters
+                .getSingleParameter(PortalPaths.PRINCIPAL)
+                .or(() -> earlierCase.map(number -> engine.cases()
+                        .findPrincipal(CurrentUser.actor(), number)
+                        .map(Principal::id)
+                        .orElse(PortalPaths.SELF)))
+                .or(() -> Optional.of(PortalPaths.SELF).filter(any -> principals.isEmpty()))
+                .or(() -> principals.stream()
+                        .findFirst()
+                        .map(Principal::id)
+                        .filter(any -> !self && principals.size() == 1));
+        if (named.isEmpty()) {
+            add(new ApplicantChooser(location, self, principals));
+            return false;
+        }
+        Optional<Principal> chosen =
+                principals.stream().filter(one -> one.id().equals(named.get())).findFirst();
+        chosen.ifPresent(principal -> submitter = submitter.actingFor(principal));
+        if (chosen.isEmpty() && !named.get().equals(PortalPaths.SELF)) {
+            add(errors.banner(new EngineException.NotPermitted("mandate.missing", Map.of()), getLocale()));
+            return false;
+        }
+        return true;
+    }
+
+    private void showForm(QueryParameters parameters, Optional<ApplicationDraftService.Draft> anyDraft) {
         steps = new ApplicationSteps(
                 engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
         Map<String, String> linked = findLinkedEntry(parameters);
-        Optional<ApplicationDraftService.Draft> anyDraft = findDraft();
+        boolean picks = !submitter.isAtCounter()
+                && parameters.getSingleParameter(TYPED_PARAMETER).isEmpty()
+                && steps.offerOwnEntries(this::listOwnEntries);
         Optional<ApplicationDraftService.Draft> draft = anyDraft.filter(
                         saved -> saved.values().entrySet().containsAll(linked.entrySet()))
+                .filter(saved -> Objects.equals(
+                        saved.values().get(DRAFT_PRINCIPAL),
+                        submitter.principal().map(Principal::id).orElse(null)))
                 .filter(saved -> earlierCase.isEmpty()
                         || earlierCase.get().equals(saved.values().get(DRAFT_EARLIER_CASE)));
         Map<String, Object> values = AccountPrefill.fill(steps.schema(), submitter.accountValues());
@@ -114,17 +177,16 @@ public class ApplicationFormView extends AbstractConsoleView
         if (values.remove(DRAFT_EARLIER_CASE) instanceof String number) {
             earlierCase = Optional.of(number);
         }
+        values.remove(DRAFT_PRINCIPAL);
         draftKey = Optional.ofNullable((String) values.remove(DRAFT_KEY));
         firstStep = values.remove(DRAFT_STEP) instanceof Integer step ? step : 0;
         form = new ApplicationWizard(errors, steps, values, texts.get(service.definitionId(), getLocale()), this);
         form.connectTo(engine.documents());
         boolean otherIsSaved = anyDraft.isPresent() && draft.isEmpty(); // a person has one draft for each service
-        if (submitter.isForSelf() && !otherIsSaved) {
+        if (!submitter.isAtCounter() && !otherIsSaved) {
             form.offerSaving();
         }
-        form.offerExample(key);
-        removeAll();
-        add(Widgets.styled(PortalPaths.link(PortalPaths.HOME + "/" + key, t("apply.back")), "back"), new H1(title));
+        form.offerExample(service.key());
         submitter.banner().ifPresent(this::add);
         if (otherIsSaved) {
             add(MessageBanner.note(
@@ -133,11 +195,33 @@ public class ApplicationFormView extends AbstractConsoleView
         draft.ifPresent(saved -> add(Widgets.hint(t("apply.resumed"))));
         earlierCase.ifPresent(number -> add(Widgets.hint(t("apply.again", number))));
         try {
-            submitter.requireEligible(texts.outline(service.definitionId()).assurance(), clock.instant());
+            submitter.requireEligible(
+                    service.applicants(), texts.outline(service.definitionId()).assurance(), clock.instant());
             add(form, Widgets.hint(t("apply.lead")));
+            if (picks) {
+                Location typed = new Location(
+                        location.getPath(), location.getQueryParameters().merging(TYPED_PARAMETER, "true"));
+                add(new Paragraph(new Anchor(typed.getPathWithQueryParameters(), t("apply.typed"))));
+            }
         } catch (EngineException.NotPermitted ineligible) {
             add(errors.banner(ineligible, getLocale()));
+            if (service.applicants().allowsCompanies() && !submitter.isAtCounter()) {
+                add(new Paragraph(new Anchor(PortalPaths.MANDATES, t("mandates.title"))));
+            }
         }
+    }
+
+    private List<SuggestionProvider.Suggestion> listOwnEntries(String source) {
+        return EngineModules.withoutPending(suggestions).stream()
+                .flatMap(provider ->
+                        provider
+                                .listOwn(
+                                        CurrentUser.actor(),
+                                        submitter.applicant().personId(),
+                                        source,
+                                        getLocale())
+                                .stream())
+                .toList();
     }
 
     /**
@@ -189,7 +273,7 @@ public class ApplicationFormView extends AbstractConsoleView
                         .ifPresent(confirmation -> confirmation.addComponentAsFirst(MessageBanner.problem(
                                 t("apply.files-failed"),
                                 String.join(" ", failures),
-                                submitter.isForSelf()
+                                !submitter.isAtCounter()
                                         ? new Anchor("case/" + number + "?tab=documents", t("apply.files-retry"))
                                         : new Paragraph(t("counter.files-retry"))))));
     }
@@ -200,6 +284,7 @@ public class ApplicationFormView extends AbstractConsoleView
         Map<String, Object> saved = steps.withoutFiles(values);
         saved.put(DRAFT_KEY, draftKey.orElseGet(form::idempotencyKey));
         saved.put(DRAFT_STEP, step);
+        submitter.principal().ifPresent(principal -> saved.put(DRAFT_PRINCIPAL, principal.id()));
         earlierCase.ifPresent(number -> saved.put(DRAFT_EARLIER_CASE, number));
         drafts().save(CurrentUser.actor(), service.key(), saved);
         form.clearStoredInput();
@@ -218,7 +303,7 @@ public class ApplicationFormView extends AbstractConsoleView
     }
 
     private Optional<ApplicationDraftService.Draft> findDraft() {
-        if (!submitter.isForSelf()) {
+        if (submitter.isAtCounter()) {
             return Optional.empty();
         }
         return drafts().list(CurrentUser.actor()).stream()

@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.console.form.SuggestionProvider.Suggestion;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -104,6 +106,30 @@ final class ApplicationSteps {
                                 && !field.path("readonly").booleanValue(false))
                 .map(ApplicationSteps::key)
                 .findFirst();
+    }
+
+    /**
+     * Turns each lookup field for which the applicant has entries of their own into a choice among those.
+     *
+     * @return whether any field has changed
+     */
+    boolean offerOwnEntries(Function<String, List<Suggestion>> bySource) {
+        boolean changed = false;
+        for (JsonNode field : fieldsOf(schema).toList()) {
+            String source = field.at("/properties/lookup").asString("");
+            List<Suggestion> own = source.isEmpty() ? List.of() : bySource.apply(source);
+            if (!own.isEmpty()) {
+                ObjectNode choice = ((ObjectNode) field).put("type", "radio");
+                choice.remove("description");
+                choice.withObject("/properties").remove("lookup");
+                choice.withObject("/validate").retain("required");
+                ArrayNode options = choice.putArray("values");
+                own.forEach(
+                        entry -> options.addObject().put("value", entry.key()).put("label", entry.description()));
+                changed = true;
+            }
+        }
+        return changed;
     }
 
     static String key(JsonNode field) {

@@ -6,6 +6,7 @@ import com.vaadin.flow.router.BeforeEvent;
 import com.vaadin.flow.router.QueryParameters;
 import com.vaadin.flow.server.VaadinSession;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
@@ -15,15 +16,20 @@ import org.chancery.console.shell.MessageBanner;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AssuranceRequirement;
+import org.chancery.engine.api.account.MandateService;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.model.ApplicantRule;
+import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.Engine;
 
 /**
- * Submits an application for the user, or for the citizen whom they serve at the counter.
+ * Submits an application for the user, for their principal, or for the citizen whom they serve at the counter.
  *
- * @param citizen empty if the user applies for themselves
+ * @param citizen present at the counter
+ * @param principal present if the user acts for a company or another person
  */
-record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
+record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen, Optional<Principal> principal) {
 
     /** The query parameter with the citizen's person id. It is in the URL so that two tabs cannot mix up applicants. */
     static final String APPLICANT = "for";
@@ -56,22 +62,51 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
                 personId.map(id -> engine.accounts()
                         .findByPersonId(id)
                         .filter(UserAccount::isEnabledCitizen)
-                        .orElseThrow(() -> new EngineException.NotPermitted("case.counter-no-citizen", Map.of()))));
+                        .orElseThrow(() -> new EngineException.NotPermitted("case.counter-no-citizen", Map.of()))),
+                Optional.empty());
     }
 
-    boolean isForSelf() {
-        return citizen.isEmpty() && CurrentUser.actor().hasRole(Actor.Role.APPLICANT);
+    /** Returns those for whom the user may apply for this service. */
+    List<Principal> findPrincipals(ModelService.Service service) {
+        Actor user = CurrentUser.actor();
+        return isAtCounter()
+                ? List.of()
+                : engine.service(MandateService.class).listPrincipals(user).stream()
+                        .filter(one -> one.covers(service.key())
+                                && service.applicants().allows(one.representedBy(user)))
+                        .toList();
+    }
+
+    ApplicationSubmitter actingFor(Principal chosen) {
+        return new ApplicationSubmitter(engine, citizen, Optional.of(chosen));
+    }
+
+    boolean isAtCounter() {
+        return citizen.isPresent() || !CurrentUser.actor().hasRole(Actor.Role.APPLICANT);
+    }
+
+    /** Returns the applicant as the engine will see them. */
+    Actor applicant() {
+        Actor user = CurrentUser.actor();
+        return principal
+                .map(chosen -> chosen.representedBy(user))
+                .orElseGet(() -> citizen.map(UserAccount::actor).orElse(user));
     }
 
     /** Returns what a form may take from the applicant's account. A clerk gets only the name, which they have typed. */
     Map<String, String> accountValues() {
-        Map<String, String> values = AccountPrefill.valuesOf(account());
-        return isForSelf() ? values : Map.of(AccountPrefill.NAME, values.get(AccountPrefill.NAME));
+        Map<String, String> values = AccountPrefill.valuesOf(account(), principal);
+        return !isAtCounter() ? values : Map.of(AccountPrefill.NAME, values.get(AccountPrefill.NAME));
     }
 
     /** Returns the reminder of whom the form is for, if that is not the user. */
     Optional<Component> banner() {
         UI ui = UI.getCurrent();
+        if (principal.isPresent()) {
+            return Optional.of(MessageBanner.note(
+                    ui.getTranslation("counter.for", principal.get().name(ui.getLocale())),
+                    ui.getTranslation("apply.for.text")));
+        }
         return citizen.map(account -> MessageBanner.note(
                 ui.getTranslation(
                         "counter.for",
@@ -82,20 +117,24 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
     /** @return the case number */
     String submit(String service, Map<String, Object> values, String idempotencyKey) {
         Actor user = CurrentUser.actor();
+        if (principal.isPresent()) {
+            return engine.cases().startForPrincipal(user, principal.get().id(), service, values, idempotencyKey);
+        }
         return citizen.isPresent()
                 ? engine.cases().startOnBehalf(user, citizen.get().actor(), service, values, idempotencyKey)
                 : engine.cases().start(user, service, values, idempotencyKey);
     }
 
-    /** Returns the applicant's account. */
+    /** Returns the account of the citizen at the counter, or else the user's. */
     UserAccount account() {
         return citizen.orElseGet(() -> AccountPrefill.currentAccount(engine));
     }
 
     /** @throws EngineException.NotPermitted if the engine would refuse this applicant, whatever they enter */
-    void requireEligible(AssuranceRequirement requirement, Instant now) {
+    void requireEligible(ApplicantRule rule, AssuranceRequirement requirement, Instant now) {
+        rule.check(applicant());
         requirement.check(account().profile(), now);
-        if (requirement.payout() && !isForSelf()) {
+        if (requirement.payout() && (isAtCounter() || !applicant().actsInPerson())) {
             throw new EngineException.NotPermitted("identity.payout-on-behalf", Map.of());
         }
     }

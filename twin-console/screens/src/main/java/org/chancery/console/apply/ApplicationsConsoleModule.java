@@ -9,6 +9,7 @@ import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.NavigationItem;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Configuration;
@@ -22,7 +23,13 @@ record ApplicationsConsoleModule(Engine engine, DisplayNameResolver people, Erro
     public List<NavigationItem> navigationItems() {
         NavigationItem counter = new NavigationItem(
                 "counter.title", CounterView.PATH, NavigationItem.Group.WORK, "apply", Set.of(Actor.Role.CLERK));
-        return counterClerk().isPresent() ? List.of(counter) : List.of();
+        NavigationItem mandates = new NavigationItem(
+                "mandates.title",
+                PortalPaths.MANDATES,
+                NavigationItem.Group.WORK,
+                "people",
+                Set.of(Actor.Role.APPLICANT));
+        return counterClerk().isPresent() ? List.of(counter) : List.of(mandates);
     }
 
     /** A clerk in no other group has no tasks, so they start at the counter. */

@@ -27,7 +27,10 @@ class CounterFilingPanel extends Paragraph implements ConsoleModule.CasePanel {
     @Override
     public void show(CaseService.Summary summary, boolean current) {
         Optional<String> text = cases.findCounterFiling(CurrentUser.actor(), summary.number())
-                .map(filing -> getTranslation("counter.filed", name(filing.clerk()), name(filing.applicant())));
+                .map(filing -> getTranslation(
+                        people.isStaff(filing.clerk()) ? "counter.filed" : "mandates.filed",
+                        name(filing.clerk()),
+                        name(filing.applicant())));
         setVisible(text.isPresent());
         text.filter(changed -> !changed.equals(getText())).ifPresent(this::setText);
     }

@@ -41,6 +41,7 @@ public class CounterView extends AbstractConsoleView implements BeforeEnterObser
         super("counter.title");
         Map<String, String> titles = HtmlSelect.sortByLabel(
                 engine.models().services().stream()
+                        .filter(offered -> offered.applicants().allowsPeople())
                         .collect(Collectors.toMap(
                                 ModelService.Service::key,
                                 offered -> ModelTextCache.localize(offered.titles(), getLocale()))),

@@ -147,9 +147,15 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
                 : List.of();
         Div status = new Div(new CaseStatusTag(summary).withActionNeeded(!actions.isEmpty()));
         actions.stream().limit(1).forEach(action -> status.add(new Div(describe(action))));
+        Div subject = new Div(text(CaseWording.current().title(summary, getLocale())));
+        if (applicant) {
+            engine.cases()
+                    .findPrincipal(CurrentUser.actor(), summary.number())
+                    .ifPresent(principal -> subject.add(Widgets.muted(t("mandates.for", principal.name(getLocale())))));
+        }
         rows.addRow(
                 number,
-                text(CaseWording.current().title(summary, getLocale())),
+                subject,
                 status,
                 text(time.dateTime(summary.started(), getLocale())),
                 text(summary.promised()

@@ -82,7 +82,7 @@ class CaseDocumentList extends Div {
                         Math.ceilDiv(document.size(), 1024)));
         Span erasedWith = Widgets.styled(new Span(subjects.describe(document.about())), "byline");
         Div actions = Widgets.box("paper-acts", proof(document));
-        if (editable && document.by().equals(CurrentUser.actor().personId())) {
+        if (editable && document.by().equals(context.actingAs(number))) {
             actions.add(new WithdrawalConfirmation(document.name(), () -> withdraw(document)));
         }
         return new ListItem(link(number, document), about, byline, erasedWith, actions);

@@ -20,7 +20,9 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.task.StandardActionService;
@@ -51,6 +53,12 @@ public final class DocumentPanelFactory {
         this.time = time;
         this.texts = texts;
         this.live = live;
+    }
+
+    /** Returns the id under which the user adds documents to a case: their principal's, or their own. */
+    String actingAs(String caseNumber) {
+        Actor user = CurrentUser.actor();
+        return engine.cases().findPrincipal(user, caseNumber).map(Principal::id).orElse(user.personId());
     }
 
     /** Adds self-refreshing tabs with a case's documents and, for its staff, the internal status and comments. */

@@ -117,7 +117,10 @@ class TaskPanel extends Div {
         TaskDraftControl draft = new TaskDraftControl(context.engine.documents(), context.errors, context.time, detail);
         Map<String, Object> initial = task.group().isEmpty()
                 ? AccountPrefill.fill(
-                        detail.form(), AccountPrefill.valuesOf(AccountPrefill.currentAccount(context.engine)))
+                        detail.form(),
+                        AccountPrefill.valuesOf(
+                                AccountPrefill.currentAccount(context.engine),
+                                context.engine.cases().findPrincipal(CurrentUser.actor(), task.caseNumber())))
                 : new HashMap<>();
         initial.putAll(draft.initialValues());
         formPanel = new FormPanel(

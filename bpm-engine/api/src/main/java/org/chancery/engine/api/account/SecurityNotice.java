@@ -25,7 +25,11 @@ public record SecurityNotice(Type type, Instant at, boolean sent) {
         RESET_REQUESTED,
         SIGN_IN_RESET,
         /** A clerk applied in the user's name. */
-        FILED_AT_COUNTER
+        FILED_AT_COUNTER,
+        MANDATE_GRANTED,
+        MANDATE_RECEIVED,
+        /** An agent applied for the user, or for the company that they represent. */
+        FILED_BY_AGENT
     }
 
     /** Returns whether the account may have had another user since. The newest such notice is never dropped. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -27,6 +28,7 @@ public interface AppealService {
      * a case that they may not see.
      */
     @Permission(OBJECT)
+    @AllowsAgents
     Overview overview(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -38,6 +40,7 @@ public interface AppealService {
      */
     @Permission(OBJECT)
     @Command("appeals.lodge")
+    @AllowsAgents
     void lodge(Actor actor, @RouteByCase String caseNumber, String grounds);
 
     /**
@@ -45,6 +48,7 @@ public interface AppealService {
      * values are left out.
      */
     @Permission(OBJECT)
+    @AllowsAgents
     Map<String, Object> answers(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -55,6 +59,7 @@ public interface AppealService {
      */
     @Permission(OBJECT)
     @Command("appeals.continue")
+    @AllowsAgents
     void continueWith(Actor actor, @RouteByCase String caseNumber, String newCase);
 
     /**

@@ -12,6 +12,7 @@ import org.chancery.audit.StructuredMessage;
 import org.chancery.audit.conformance.CertificationStatus;
 import org.chancery.audit.conformance.ConformanceFinding;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -32,6 +33,7 @@ public interface CaseCertificationService {
 
     /** Returns a case's certification status. Available to any user who may see the case. */
     @Permission(OBJECT)
+    @AllowsAgents
     Certification get(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -68,6 +70,7 @@ public interface CaseCertificationService {
 
     /** Returns the file of certificates that witnesses signed when the case ended; empty if there is none yet. */
     @Permission(OBJECT)
+    @AllowsAgents
     Optional<String> certificates(Actor actor, @RouteByCase String caseNumber);
 
     /**

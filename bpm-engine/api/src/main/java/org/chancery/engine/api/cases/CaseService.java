@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.audit.CaseProofPage;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
+import org.chancery.engine.api.account.MandateService;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.ledger.Receipt;
 
 /** Starts and queries cases. A case is an application being processed by a service. */
@@ -62,8 +65,25 @@ public interface CaseService {
     @Command(value = "cases.start-on-behalf", onRetry = "startOnBehalf")
     String startOnBehalf(Actor clerk, Actor applicant, String service, Map<String, Object> form, String idempotencyKey);
 
-    /** Returns who submitted a case at the counter and for whom. Empty unless the user did, or may see the case. */
+    /**
+     * Like {@link #start}, for a company or person whom the user represents. The case belongs to the principal, and its
+     * records name both.
+     *
+     * @param principalId see {@link MandateService#listPrincipals}
+     * @throws EngineException.NotPermitted unless the user may act for the principal in this service now
+     */
+    @Permission(value = OBJECT, roles = APPLICANT, denial = "case.applicants-only")
+    @Command(value = "cases.start-for-principal", onRetry = "startForPrincipal")
+    String startForPrincipal(
+            Actor agent, String principalId, String service, Map<String, Object> form, String idempotencyKey);
+
+    /** Returns the applicant of a case, if the user acts for them in it. */
     @Permission(OBJECT)
+    Optional<Principal> findPrincipal(Actor actor, @RouteByCase String caseNumber);
+
+    /** Returns who submitted a case for its applicant. Empty unless the user did so at the counter, or may see the case. */
+    @Permission(OBJECT)
+    @AllowsAgents
     Optional<CounterFiling> findCounterFiling(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -76,14 +96,16 @@ public interface CaseService {
      */
     @Permission(OBJECT)
     @Command("cases.withdraw")
+    @AllowsAgents
     void withdraw(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns whether the user could {@link #withdraw} the case now. */
     @Permission(OBJECT)
+    @AllowsAgents
     boolean canWithdraw(Actor actor, @RouteByCase String caseNumber);
 
     /**
-     * Lists the cases visible to the user, newest first. {@code query} matches the number or title; an empty query
+     * Lists the cases visible to the user, including those of their principals, newest first. {@code query} matches the number or title; an empty query
      * matches all.
      */
     @Permission(OBJECT)
@@ -91,14 +113,17 @@ public interface CaseService {
 
     /** Returns a case that the user may see, without its fields. Unlike {@link #view}, this is no read of personal data. */
     @Permission(OBJECT)
+    @AllowsAgents
     Summary summary(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns what a case waits for this user to do, most urgent first. Optional tasks are not listed. */
     @Permission(OBJECT)
+    @AllowsAgents
     List<NextAction> nextActions(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns a case, limited to what the user may see. */
     @Permission(OBJECT)
+    @AllowsAgents
     View view(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -108,6 +133,7 @@ public interface CaseService {
      * @throws EngineException.NotFound if the case has no record at that index
      */
     @Permission(OBJECT)
+    @AllowsAgents
     View view(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
@@ -115,6 +141,7 @@ public interface CaseService {
      * lookups and access logs, because those show whether an entry exists.
      */
     @Permission(OBJECT)
+    @AllowsAgents
     List<Step> auditTrail(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -122,6 +149,7 @@ public interface CaseService {
      * including personal fields. The others are withheld, but their positions are proven.
      */
     @Permission(OBJECT)
+    @AllowsAgents
     Receipt receipt(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
@@ -130,6 +158,7 @@ public interface CaseService {
      * @throws EngineException.NotFound if the case has no record at that index
      */
     @Permission(OBJECT)
+    @AllowsAgents
     List<DecisionReevaluation> reevaluateDecisions(Actor actor, @RouteByCase String caseNumber, long leaf);
 
     /**
@@ -137,6 +166,7 @@ public interface CaseService {
      * Personal fields and other withheld values are not disclosed, but their positions are proven.
      */
     @Permission(OBJECT)
+    @AllowsAgents
     CaseProofPage proofPage(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -149,7 +179,7 @@ public interface CaseService {
     @Permission(PUBLIC)
     Optional<Receipt> latestStatus(long leaf, String caseName);
 
-    /** The person ids of the clerk who submitted an application and of its applicant. */
+    /** The person ids of the clerk or agent who submitted an application, and of its applicant. */
     record CounterFiling(String clerk, String applicant) {}
 
     /** The public status of a case. */

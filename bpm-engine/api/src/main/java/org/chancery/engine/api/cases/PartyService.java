@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -19,11 +20,13 @@ public interface PartyService {
 
     /** Returns the parties of a case that the user may see, in name order. */
     @Permission(OBJECT)
+    @AllowsAgents
     List<Party> list(Actor actor, @RouteByCase String caseNumber);
 
     /** Invalidates an unaccepted invitation; {@link #list} then has a new one. Only the applicant may do this. */
     @Permission(OBJECT)
     @Command("parties.replace-invitation")
+    @AllowsAgents
     void replaceInvitation(Actor actor, @RouteByCase String caseNumber, String party);
 
     /**

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -47,6 +48,7 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted unless the user is the assignee or their substitute
      */
     @Permission(OBJECT)
+    @AllowsAgents
     Optional<Draft> findDraft(Actor actor, @RouteById String taskId);
 
     /**
@@ -60,10 +62,12 @@ public interface DocumentService {
      */
     @Permission(OBJECT)
     @Command("documents.save-draft")
+    @AllowsAgents
     void saveDraft(Actor actor, @RouteById String taskId, Map<String, Object> values);
 
     /** Returns the case's documents and comments that the user may see. */
     @Permission(OBJECT)
+    @AllowsAgents
     DocumentSet documentSet(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns the policy for accepted documents. */
@@ -85,6 +89,7 @@ public interface DocumentService {
      */
     @Permission(OBJECT)
     @Command("documents.attach")
+    @AllowsAgents
     String attachFor(
             Actor actor, @RouteByCase String caseNumber, String field, String name, byte[] content, Set<String> about);
 
@@ -104,11 +109,13 @@ public interface DocumentService {
      * @throws EngineException.NotPermitted unless it is shown in the user's {@link #documentSet}
      */
     @Permission(OBJECT)
+    @AllowsAgents
     Content content(Actor actor, @RouteByCase String caseNumber, String documentId);
 
     /** Withdraws the user's own document from an open case. It remains listed as withdrawn. */
     @Permission(OBJECT)
     @Command("documents.withdraw-document")
+    @AllowsAgents
     void withdrawDocument(Actor actor, @RouteByCase String caseNumber, String documentId);
 
     /**
@@ -133,6 +140,7 @@ public interface DocumentService {
     /** Withdraws the user's own comment and its mentions. It remains listed as withdrawn. */
     @Permission(OBJECT)
     @Command("documents.withdraw-comment")
+    @AllowsAgents
     void withdrawComment(Actor actor, @RouteByCase String caseNumber, String commentId);
 
     /**
@@ -149,6 +157,7 @@ public interface DocumentService {
     /** Marks the user's mentions in a case as read. */
     @Permission(OBJECT)
     @Command("documents.mark-mentions-read")
+    @AllowsAgents
     void markMentionsRead(Actor actor, @RouteByCase String caseNumber);
 
     /** Sets an open case's internal status for the actor's organisation. The public status is unchanged. */

@@ -112,7 +112,8 @@ public interface ModelService {
             Map<String, String> titles,
             Map<String, String> summaries,
             String startForm,
-            CataloguePlacement placement) {}
+            CataloguePlacement placement,
+            ApplicantRule applicants) {}
 
     /** A deployed process version. {@code sha256} is the base64url hash of its BPMN file, as in records. */
     record Version(

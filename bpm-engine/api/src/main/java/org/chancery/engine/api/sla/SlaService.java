@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -30,6 +31,7 @@ public interface SlaService {
      * @throws EngineException.NotFound if the case is not visible to the user
      */
     @Permission(OBJECT)
+    @AllowsAgents
     Optional<SlaStatus> status(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -38,6 +40,7 @@ public interface SlaService {
      * @throws EngineException.NotFound if the case is not visible to the user
      */
     @Permission(OBJECT)
+    @AllowsAgents
     Optional<WaitState> waitState(Actor actor, @RouteByCase String caseNumber);
 
     /**

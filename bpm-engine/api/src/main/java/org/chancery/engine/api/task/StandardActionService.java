@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.Permission;
@@ -31,6 +32,7 @@ public interface StandardActionService {
 
     /** Returns what the user can do on an open task, and its requests. */
     @Permission(OBJECT)
+    @AllowsAgents
     Options options(Actor actor, @RouteById String taskId);
 
     /**
@@ -65,6 +67,7 @@ public interface StandardActionService {
 
     /** Returns the case's open requests to the user, and its messages that they may read. */
     @Permission(OBJECT)
+    @AllowsAgents
     Correspondence correspondence(Actor actor, @RouteByCase String caseNumber);
 
     /**
@@ -75,6 +78,7 @@ public interface StandardActionService {
      */
     @Permission(OBJECT)
     @Command("standard-actions.answer")
+    @AllowsAgents
     void answer(Actor actor, @RouteByCase String caseNumber, String requestId, State result, String text);
 
     /**
@@ -85,6 +89,7 @@ public interface StandardActionService {
      */
     @Permission(OBJECT)
     @Command("standard-actions.answer-with-corrections")
+    @AllowsAgents
     void answerWithCorrections(
             Actor actor,
             @RouteByCase String caseNumber,
@@ -100,6 +105,7 @@ public interface StandardActionService {
      */
     @Permission(OBJECT)
     @Command("standard-actions.send-message")
+    @AllowsAgents
     void sendMessage(Actor actor, @RouteByCase String caseNumber, String office, String text);
 
     /** What a request asks for. */

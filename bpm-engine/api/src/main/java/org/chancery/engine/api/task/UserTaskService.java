@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -29,19 +30,23 @@ public interface UserTaskService {
 
     /** Returns the user's inbox tasks for one case. */
     @Permission(OBJECT)
+    @AllowsAgents
     List<Task> inbox(Actor actor, @RouteByCase String caseNumber);
 
     /** Returns a task with its form and the form's values. */
     @Permission(OBJECT)
+    @AllowsAgents
     Detail open(Actor actor, @RouteById String taskId);
 
     /** @throws EngineException.AlreadyDone if the task is assigned to another user */
     @Permission(OBJECT)
     @Command("tasks.claim")
+    @AllowsAgents
     void claim(Actor actor, @RouteById String taskId);
 
     @Permission(OBJECT)
     @Command("tasks.release")
+    @AllowsAgents
     void release(Actor actor, @RouteById String taskId);
 
     /**
@@ -56,6 +61,7 @@ public interface UserTaskService {
      */
     @Permission(OBJECT)
     @Command("tasks.complete")
+    @AllowsAgents
     void complete(Actor actor, @RouteById String taskId, Map<String, Object> values);
 
     /**

@@ -43,3 +43,19 @@ create table CH_APPEAL_RECUSAL (
     PERSON_ID_ varchar(64) not null,
     primary key (APPEAL_, PERSON_ID_)
 );
+
+-- Who may act for whom; only in the main shard. SERVICES_ is a list of keys. FROM_ and UNTIL_ are epoch days.
+create table CH_MANDATE (
+    ID_ varchar(64) not null,
+    PRINCIPAL_ varchar(64) not null,
+    AGENT_ varchar(64) not null,
+    GRANTOR_ varchar(64) not null,
+    SERVICES_ varchar(4000) not null,
+    FROM_ bigint not null,
+    UNTIL_ bigint not null,
+    GRANTED_AT_ bigint not null,
+    ENDED_AT_ bigint,
+    primary key (ID_)
+);
+create index CH_MANDATE_PRINCIPAL on CH_MANDATE (PRINCIPAL_);
+create index CH_MANDATE_AGENT on CH_MANDATE (AGENT_);

@@ -67,6 +67,15 @@ public record FormField(
     /** The {@link #fromAccount} of the user's identity number. */
     public static final String IDENTIFIER = "identifier";
 
+    /** The {@link #fromAccount} of the registered name of the company that applies. */
+    public static final String COMPANY_NAME = "companyName";
+
+    /** The {@link #fromAccount} of the code of the company that applies. */
+    public static final String COMPANY_CODE = "companyCode";
+
+    /** The name of the validator for a company's code. */
+    public static final String CREDIT_CODE = "credit-code";
+
     /** The name of the validator for a person's identity number. */
     public static final String CITIZEN_ID = "citizen-id";
 
@@ -74,7 +83,7 @@ public record FormField(
     public static final String FILE = "file";
 
     /** Names of the validators for numbers that uniquely identify a person or organisation. */
-    private static final Set<String> IDENTIFIERS = Set.of(CITIZEN_ID, "credit-code");
+    private static final Set<String> IDENTIFIERS = Set.of(CITIZEN_ID, CREDIT_CODE);
 
     /** The type of a field's value. */
     public enum Kind {
@@ -191,6 +200,11 @@ public record FormField(
     /** Returns whether the field takes the name or number of the person who fills in the form. */
     public boolean takesOwnIdentity() {
         return !readOnly && (fromAccount.equals(NAME) || fromAccount.equals(IDENTIFIER));
+    }
+
+    /** Returns whether the field takes the name or code of the company that applies. */
+    public boolean takesCompany() {
+        return !readOnly && (fromAccount.equals(COMPANY_NAME) || fromAccount.equals(COMPANY_CODE));
     }
 
     /** Returns whether the field accepts files. */

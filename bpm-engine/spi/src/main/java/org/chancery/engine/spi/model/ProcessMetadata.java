@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.account.AssuranceRequirement;
+import org.chancery.engine.api.model.ApplicantRule;
 import org.chancery.engine.api.model.CataloguePlacement;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.spi.form.FormField;
@@ -44,6 +45,7 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param reviewsAppeals whether its cases are appeals against the decisions of other services
  * @param assurance what it demands of its applicant and parties
  * @param placement where the portal lists it
+ * @param applicants who may apply
  */
 public record ProcessMetadata(
         Optional<String> startForm,
@@ -73,7 +75,8 @@ public record ProcessMetadata(
         boolean exOfficio,
         boolean reviewsAppeals,
         AssuranceRequirement assurance,
-        CataloguePlacement placement) {
+        CataloguePlacement placement,
+        ApplicantRule applicants) {
 
     /** A sequence flow between two elements. */
     public record Flow(String id, String source, String target) {}

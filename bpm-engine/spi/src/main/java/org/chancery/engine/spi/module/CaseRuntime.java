@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.spi.cases.CaseEntity;
@@ -76,6 +77,9 @@ public interface CaseRuntime {
      * @param attempts how many the task has in total
      */
     void failTask(String taskId, String worker, String reason, int attempts, Duration retryDelay);
+
+    /** Returns whom the user acts as in the case, for a method that cannot use {@link AllowsAgents}. */
+    Actor resolveActor(Connection connection, Actor user, CaseEntity caseEntity);
 
     /** Returns whether the user may open the case. */
     boolean isVisible(Connection connection, Actor user, CaseEntity caseEntity);

@@ -23,10 +23,16 @@ import org.chancery.features.accounts.PaymentService;
 import org.chancery.features.accounts.SimulatedBankService;
 import org.chancery.features.accounts.bank.SimulatedBank;
 import org.chancery.features.accounts.conformance.BookConformance;
+import org.chancery.features.registers.BalanceExtension;
 
 /** Connects books and payments to the engine. */
 public final class AccountsModule
-        implements ServiceExtension, DeploymentExtension, TemplateExtension, CaseExtension, ScenarioExtension {
+        implements ServiceExtension,
+                DeploymentExtension,
+                TemplateExtension,
+                CaseExtension,
+                ScenarioExtension,
+                BalanceExtension {
 
     @Override
     public String id() {
@@ -36,6 +42,19 @@ public final class AccountsModule
     @Override
     public Set<String> requiredFeatures() {
         return Set.of("registers");
+    }
+
+    @Override
+    public List<Balance> findBalances(Connection connection, String register, String key) {
+        return new BookRepository(connection)
+                .findAll().stream()
+                        .map(BookRepository.Declared::book)
+                        .flatMap(book -> book.types().entrySet().stream()
+                                .filter(type -> type.getValue().holderAccess()
+                                        && type.getValue().register().equals(Optional.of(register)))
+                                .map(type -> new BalanceRepository(connection, book).account(type.getKey() + ":" + key))
+                                .map(account -> new Balance(account.balance(), book.currency())))
+                        .toList();
     }
 
     @Override

@@ -93,7 +93,8 @@ public final class BookParser {
 
     private static Book.AccountType parseType(Book book, DeclarationNode rules) {
         rules.require(rules.name().matches(TYPE) && !Book.BUILT_IN.contains(rules.name()), rules.name());
-        rules.allowOnly("overdraft perCase maxDebit register");
+        rules.allowOnly("overdraft perCase maxDebit register holderAccess");
+        rules.require(!rules.flag("holderAccess") || rules.has("register"), "holderAccess");
         Book.Overdraft overdraft = Book.Overdraft.valueOf(rules.optionalText("overdraft", "refuse|flag|allow")
                 .orElse("refuse")
                 .toUpperCase(Locale.ROOT));
@@ -105,6 +106,10 @@ public final class BookParser {
                         .orElseThrow(() -> rules.invalid("maxDebit"))
                 : Book.MAX_AMOUNT;
         return new Book.AccountType(
-                overdraft, perCase, maxDebit, rules.optionalText("register", TemplateProperties.CODE));
+                overdraft,
+                perCase,
+                maxDebit,
+                rules.optionalText("register", TemplateProperties.CODE),
+                rules.flag("holderAccess"));
     }
 }

@@ -27,6 +27,7 @@ import org.chancery.engine.spi.form.FormField;
  * @param invariants FEEL conditions by name, which every version must meet
  * @param payee present if its entries are verified payees, which no single person can change
  * @param notice present if the portal shows its entries as public notices
+ * @param holder present if people or companies see their own entries
  */
 public record RegisterDeclaration(
         String name,
@@ -44,7 +45,20 @@ public record RegisterDeclaration(
         SortedMap<String, String> invariants,
         List<DocumentType> documents,
         Optional<PayeeFields> payee,
-        Optional<NoticeDesign> notice) {
+        Optional<NoticeDesign> notice,
+        Optional<HolderRule> holder) {
+
+    /**
+     * Names the holder of each entry, and what they see of it.
+     *
+     * @param field has a person's identity number or a company's code
+     * @param title the field that names an entry; by default its key
+     * @param columns further fields that the holder sees; none is personal
+     * @param details another register of the pack with the same keys, which may supply the title and columns
+     * @param companies whether the entries are the registered companies, and each holder is the legal representative
+     */
+    public record HolderRule(
+            String field, String title, List<String> columns, Optional<String> details, boolean companies) {}
 
     /** The text fields with the holder's name, the account number, and the bank's clearing number or BIC. */
     public record PayeeFields(String name, String account, String bank) {}
@@ -104,6 +118,11 @@ public record RegisterDeclaration(
     /** Returns whether it is a personal register whose keys are identity numbers. */
     public boolean listsPeople() {
         return personal() && field(key).filter(FormField::identifiesPerson).isPresent();
+    }
+
+    /** Returns whether it is the register of companies. */
+    public boolean listsCompanies() {
+        return holder.filter(HolderRule::companies).isPresent();
     }
 
     public Optional<DocumentType> document(String name) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -135,6 +136,7 @@ public interface RegisterService {
 
     /** Like {@link #extract}, for the status of a case that the user may see. It shows that a receipt is not revoked. */
     @Permission(OBJECT)
+    @AllowsAgents
     String statusExtract(Actor actor, @RouteByCase String caseNumber);
 
     /**

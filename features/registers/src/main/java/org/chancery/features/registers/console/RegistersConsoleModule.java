@@ -7,7 +7,12 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.web.FeatureApi;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.node.Engine;
+import org.chancery.features.registers.HoldingService;
 import org.chancery.features.registers.RegisterService;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.MediaType;
@@ -27,6 +32,18 @@ class RegistersConsoleModule implements ConsoleModule {
                         "/api/registers/*/history",
                         "/api/registers/*/extract"),
                 List.of(MediaType.valueOf("text/csv")));
+    }
+
+    /** Builds the index of holders in the background, so that the first citizen after a start does not wait for it. */
+    @Bean
+    static ApplicationListener<ApplicationReadyEvent> holderIndexLoader(Engine engine) {
+        return ready -> Thread.ofVirtual().name("holder-index").start(() -> {
+            try {
+                engine.service(HoldingService.class).updateIndex();
+            } catch (EngineException unavailable) {
+                // The first query builds it instead.
+            }
+        });
     }
 
     /** Returns the signed-in user, or the anonymous visitor. */

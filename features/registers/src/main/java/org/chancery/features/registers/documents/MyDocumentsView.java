@@ -3,19 +3,22 @@ package org.chancery.features.registers.documents;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.form.AccountPrefill;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.IssuedDocumentService.OwnDocument;
 
-/** Lists everything that the applicant's cases have issued, newest first. The page number is in the URL. */
+/** Lists what the applicant holds, and then everything that their cases have issued, newest first. The page number is in the URL. */
 @Route(MyDocumentsView.PATH)
 @RolesAllowed("APPLICANT")
 public class MyDocumentsView extends AbstractConsoleView implements BeforeEnterObserver {
@@ -41,6 +44,15 @@ public class MyDocumentsView extends AbstractConsoleView implements BeforeEnterO
         removeAll();
         add(new H1(t("issued.mine")));
         try {
+            if (AccountPrefill.currentAccount(module.engine())
+                    .profile()
+                    .verifiedIdentifier()
+                    .isEmpty()) {
+                add(new Paragraph(new Anchor("account", t("holdings.unverified"))));
+            } else if (page == 0) {
+                add(new HoldingList(module, CurrentUser.actor()));
+            }
+            add(new H2(t("holdings.documents")));
             show(module.documents().listOwn(CurrentUser.actor(), page * PAGE_SIZE, PAGE_SIZE + 1), page);
         } catch (EngineException error) {
             add(module.errors().banner(error, getLocale()));

@@ -2,15 +2,19 @@ package org.chancery.features.registers.lookup;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.form.SuggestionProvider;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.value.CaseValues;
+import org.chancery.features.registers.HoldingService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterField;
 import org.chancery.features.registers.RegisterService;
@@ -19,7 +23,8 @@ import org.springframework.stereotype.Component;
 
 /** Suggests the entries that apply today and that the user may read, by their key or an indexed field. */
 @Component
-record RegisterSuggestionProvider(Engine engine) implements SuggestionProvider {
+record RegisterSuggestionProvider(Engine engine, ModelTextCache texts, MessageBundles messages)
+        implements SuggestionProvider {
 
     private static final int MAX_SUGGESTIONS = 20;
 
@@ -43,6 +48,28 @@ record RegisterSuggestionProvider(Engine engine) implements SuggestionProvider {
         } catch (EngineException.NotFound closedToThisUser) {
             return List.of();
         }
+    }
+
+    @Override
+    public List<Suggestion> listOwn(Actor user, String applicant, String source, Locale locale) {
+        if (!source.startsWith(HoldingService.LOOKUP)) {
+            return List.of();
+        }
+        return engine.service(HoldingService.class).list(user, applicant).stream()
+                .filter(holding -> source.equals(HoldingService.LOOKUP + holding.register()))
+                .map(holding -> new Suggestion(holding.key(), describe(holding, locale), Map.of()))
+                .toList();
+    }
+
+    private String describe(HoldingService.Holding holding, Locale locale) {
+        HoldingFormatter words =
+                new HoldingFormatter(holding, texts.get(holding.definitionId(), locale), messages, locale);
+        return Stream.concat(
+                        Stream.of(words.title()),
+                        words.facts().entrySet().stream()
+                                .map(fact ->
+                                        messages.getTranslation("list.member", locale, fact.getKey(), fact.getValue())))
+                .collect(Collectors.joining(" · "));
     }
 
     private static Suggestion toSuggestion(RegisterDeclaration declaration, Entry entry) {

@@ -42,6 +42,7 @@ class RegisterFormatterTest {
                         new TreeMap<>(),
                         List.of(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
                 Map.of("option.colours.b", "Black", "field.dose", "Dose"),
                 key -> messages.getTranslation(key, Locale.ENGLISH));

@@ -33,6 +33,8 @@ final class DeclarationParser {
     /** Names that a step reads like fields. */
     static final Set<String> BUILT_IN_FIELDS = Set.of("version", "validFrom");
 
+    static final String HOLDER_ERROR = "declaration.holder";
+
     private static final int MAX_LENGTH = 60_000;
 
     /** Witnesses keep the rules in memory. */
@@ -54,7 +56,8 @@ final class DeclarationParser {
             "invariants",
             "documents",
             "payee",
-            "notice");
+            "notice",
+            "holder");
 
     private DeclarationParser() {}
 
@@ -102,7 +105,9 @@ final class DeclarationParser {
                 conditions(rules, "invariants"),
                 documents(rules.path("documents"), form),
                 payee(rules.path("payee"), form),
-                rules.optional("notice").map(new NoticeDesignParser(form)::parse));
+                rules.optional("notice").map(new NoticeDesignParser(form)::parse),
+                rules.optional("holder")
+                        .map(rule -> holder(rule, rules.path("key").asString(""), form)));
         require(declaration.notice().isEmpty() || declaration.open(), NoticeDesignParser.ERROR, "visibility");
         validate(declaration);
         require(
@@ -123,6 +128,27 @@ final class DeclarationParser {
                 .toList();
         require(keys.size() == 3 && rule.size() == 3, "declaration.rule", "payee");
         return Optional.of(new RegisterDeclaration.PayeeFields(keys.get(0), keys.get(1), keys.get(2)));
+    }
+
+    /** The deployment checks the title and the columns, because they may be in another register. */
+    private static RegisterDeclaration.HolderRule holder(JsonNode rule, String key, FormSchema form) {
+        rule.propertyNames()
+                .forEach(name -> require(name.matches("field|title|columns|details|companies"), HOLDER_ERROR, name));
+        Optional<FormField> field = form.field(rule.path("field").asString("")).filter(FormField::identifies);
+        require(field.isPresent(), HOLDER_ERROR, "field");
+        boolean companies = rule.path("companies").booleanValue(false);
+        require(
+                !companies
+                        || field.get().identifiesPerson()
+                                && form.field(key).flatMap(FormField::check).equals(Optional.of(FormField.CREDIT_CODE)),
+                HOLDER_ERROR,
+                "companies");
+        return new RegisterDeclaration.HolderRule(
+                field.get().key(),
+                JsonCodec.textOr(rule.path("title"), key),
+                list(rule, "columns"),
+                rule.optional("details").map(name -> name.asString("")),
+                companies);
     }
 
     private static SortedSet<String> names(JsonNode rules, String rule) {

@@ -197,8 +197,12 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         return LocalDate.ofInstant(context.clock().instant(), context.config().zone());
     }
 
-    private static boolean mayRead(Connection connection, Actor actor, Stored stored) {
-        return declared(connection, stored).isCustodian(actor) || isHolder(connection, actor, stored);
+    private boolean mayRead(Connection connection, Actor actor, Stored stored) {
+        return declared(connection, stored).isCustodian(actor)
+                || isHolder(connection, actor, stored)
+                || EngineTransaction.of(connection).cases().findSummary(stored.caseNumber()).stream()
+                        .map(file -> context.runtime().resolveActor(connection, actor, file))
+                        .anyMatch(principal -> isHolder(connection, principal, stored));
     }
 
     private static boolean isHolder(Connection connection, Actor actor, Stored stored) {

@@ -22,6 +22,7 @@ import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
 import org.chancery.engine.spi.model.DeploymentExtension.Task;
 import org.chancery.engine.spi.record.BusinessTransition;
+import org.chancery.features.registers.HoldingService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.engine.DeclarationRepository.Declared;
 
@@ -74,6 +75,7 @@ final class RegisterDeployer {
                     .flatMap(notice -> notice.actions().stream())
                     .filter(action -> !pack.processes().contains(action.service()))
                     .forEach(action -> report(name, NoticeDesignParser.ERROR, action.service()));
+            next.declaration().holder().ifPresent(rule -> checkHolder(next.declaration(), rule));
             deployed.find(name).ifPresent(current -> checkMigration(current, next));
         });
         removed().stream()
@@ -86,10 +88,50 @@ final class RegisterDeployer {
         }
         pack.forms()
                 .forEach((key, form) -> form.allFields()
-                        .forEach(field -> field.lookup()
-                                .filter(FormField.Lookup::isRegister)
-                                .ifPresent(lookup -> checkLookup(key + ".form", field, lookup))));
+                        .forEach(field -> field.lookup().ifPresent(lookup -> {
+                            if (lookup.isRegister()) {
+                                checkLookup(key + ".form", field, lookup);
+                            } else if (lookup.source().startsWith(HoldingService.LOOKUP)) {
+                                checkHoldingLookup(key + ".form", field, lookup);
+                            }
+                        })));
         return findings;
+    }
+
+    /** Allows one register of companies, since a second could name other representatives for the same companies. */
+    private void checkHolder(RegisterDeclaration register, RegisterDeclaration.HolderRule rule) {
+        Optional<RegisterDeclaration> details =
+                rule.details().map(declared::get).map(Declared::declaration).filter(other -> !other.personal());
+        if (details.isPresent() != rule.details().isPresent()) {
+            report(register.name(), DeclarationParser.HOLDER_ERROR, "details");
+        }
+        Stream.concat(Stream.of(rule.title()), rule.columns().stream())
+                .filter(name -> register.field(name)
+                        .or(() -> details.flatMap(other -> other.field(name)))
+                        .map(FormField::personal)
+                        .orElse(true))
+                .forEach(name -> report(register.name(), DeclarationParser.HOLDER_ERROR, name));
+        Stream.concat(declared.values().stream(), deployed.findAll().stream())
+                .map(Declared::declaration)
+                .filter(other -> rule.companies()
+                        && other.listsCompanies()
+                        && !other.name().equals(register.name()))
+                .findFirst()
+                .ifPresent(other -> report(register.name(), "declaration.companies", other.name()));
+    }
+
+    private void checkHoldingLookup(String file, FormField field, FormField.Lookup lookup) {
+        String register = lookup.source().substring(HoldingService.LOOKUP.length());
+        if (find(register).flatMap(found -> found.declaration().holder()).isEmpty()
+                || !lookup.prefill().isEmpty()) {
+            findings.add(new Finding(file, field.key(), "lookup.holding", Map.of("register", register)));
+        } else if (pack.processes().stream().noneMatch(find(register).orElseThrow()::allowsLookup)) {
+            findings.add(new Finding(
+                    file,
+                    field.key(),
+                    "entry-task.no-right",
+                    Map.of("register", register, "name", String.join(", ", pack.processes()))));
+        }
     }
 
     /** Finds the writes that the engine would refuse, because some path to them lacks a second person. */

@@ -90,10 +90,7 @@ public final class RegisterSentences {
     private static void assertValidity(ScenarioLine line, ScenarioContext scenario) {
         ScenarioAssertion.assertEqual(
                 List.of(line.enumArgument(1, IssuedDocumentService.Validity.class)),
-                scenario
-                        .service(IssuedDocumentService.class)
-                        .list(ScenarioActors.APPLICANT, scenario.caseNumber())
-                        .stream()
+                scenario.service(IssuedDocumentService.class).list(scenario.applicant(), scenario.caseNumber()).stream()
                         .filter(document -> document.type().equals(line.argument(0)))
                         .map(IssuedDocumentService.IssuedDocument::validity)
                         .toList());

@@ -14,6 +14,7 @@ import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
+import org.chancery.engine.spi.module.CompanyExtension;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.QualificationExtension;
 import org.chancery.engine.spi.module.ServiceExtension;
@@ -24,6 +25,7 @@ import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.registers.EntryErasureService;
+import org.chancery.features.registers.HoldingService;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterLoadService;
@@ -39,6 +41,7 @@ public final class RegistersModule
                 CaseExtension,
                 ScenarioExtension,
                 LookupExtension,
+                CompanyExtension,
                 QualificationExtension {
 
     /** The document whose {@code validUntil} and {@code suspendedIf} apply to a certificate. */
@@ -73,6 +76,7 @@ public final class RegistersModule
                                                 .receipt(proofs.getFirst().rootLeaf())
                                                 .text())));
         c.services().register(RegisterLoadService.class, loads);
+        c.services().register(HoldingService.class, new DefaultHoldingService(c));
         c.services().register(IssuedDocumentService.class, new DefaultIssuedDocumentService(c));
         c.services().register(EntryErasureService.class, new DefaultEntryErasureService(c));
         c.leaderTasks().addAll(List.of(loads::resume, map::recordRoots));
@@ -142,10 +146,21 @@ public final class RegistersModule
     @Override
     public boolean contains(Connection main, String register, String key) {
         LocalDate today = LocalDate.ofInstant(EngineTransaction.now(), EngineTransaction.zone());
-        return new EntryRepository(main, register)
-                .find(key, today, Optional.empty())
-                .filter(entry -> !entry.closed())
-                .isPresent();
+        return register.startsWith(HoldingService.LOOKUP)
+                || new EntryRepository(main, register)
+                        .find(key, today, Optional.empty())
+                        .filter(entry -> !entry.closed())
+                        .isPresent();
+    }
+
+    @Override
+    public Optional<Company> findCompany(EngineServices main, String code) {
+        return main.service(HoldingService.class).findCompany(code);
+    }
+
+    @Override
+    public List<String> findRepresented(EngineServices main, String identifier) {
+        return main.service(HoldingService.class).findRepresented(identifier);
     }
 
     /** A loaded version does not count, because two clerks of the custodian could load one for either of them. */
