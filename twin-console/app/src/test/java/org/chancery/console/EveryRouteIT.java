@@ -39,6 +39,7 @@ class EveryRouteIT {
                 new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
                 new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
                 new RouteCheck("founder", "join", "?case=" + sample.examined, ".notice"),
+                new RouteCheck("founder", "mandates", "", "details"),
                 new RouteCheck("founder", "more", "", ".page-list a"),
                 new RouteCheck("founder", "notifications", "", ".told li"),
                 new RouteCheck("founder", "case", "/" + sample.registered, ".step-tracker"),

@@ -34,6 +34,12 @@ public final class ScreenChecker {
     /** User input and names that are never translated; all other text must be in the reader's language. */
     private static final List<String> UNTRANSLATED_TEXTS = List.of(
             RegistrationCaseFixture.COMPANY,
+            "深圳示例精密制造有限公司",
+            "示范路8号",
+            "示范路70号",
+            "示范路90号",
+            "传感器封装线",
+            "南京示例机电有限公司",
             "示范路88号",
             "示范路999号",
             "示范社区口袋公园",

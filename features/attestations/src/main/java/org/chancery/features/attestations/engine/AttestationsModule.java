@@ -1,5 +1,6 @@
 package org.chancery.features.attestations.engine;
 
+import org.chancery.engine.spi.model.ProcessMetadata;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +113,11 @@ public final class AttestationsModule
                     case AwaitEndorsementTask any when task.multiInstance() -> "attestation.multi-instance";
                     case SealDocumentTask any when task.multiInstance() -> "attestation.multi-instance";
                     case PrepareDocumentTask any when task.multiInstance() -> "attestation.multi-instance";
+                    case PrepareDocumentTask prepare
+                    when prepare.signers().contains(SignatureService.APPLICANT)
+                            && ProcessMetadata.of(pack.files(), task.process())
+                                    .filter(process -> process.applicants().allowsCompanies())
+                                    .isPresent() -> "attestation.company-signer";
                     case CheckSignatureTask any when task.multiInstance() -> "attestation.multi-instance";
                     case SealDocumentTask seal
                     when prepared.noneMatch(other -> other.document().equals(seal.document())) ->

@@ -70,12 +70,12 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
         return context.run(connection -> {
             View view = view(connection, actor, caseNumber);
             return view.documents().stream()
-                    .map(document -> toSummary(view, document))
+                    .map(document -> toSummary(view, document, actor))
                     .toList();
         });
     }
 
-    private Summary toSummary(View view, Document document) {
+    private Summary toSummary(View view, Document document, Actor actor) {
         SortedMap<String, Instant> signed = new TreeMap<>();
         SortedMap<String, Instant> sealed = new TreeMap<>();
         for (Signed one : view.repository().findSignatures(document.number())) {
@@ -88,7 +88,7 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
             }
         }
         PreparedDocumentRepository.Details details = document.details();
-        boolean canSign = view.party()
+        boolean canSign = actor.agent().isEmpty() && view.party()
                         .filter(name -> details.signers().contains(name) && !signed.containsKey(name))
                         .isPresent()
                 && view.caseEntity().endedAt().isEmpty()
