@@ -35,6 +35,7 @@ public final class ScreenChecker {
     private static final List<String> UNTRANSLATED_TEXTS = List.of(
             RegistrationCaseFixture.COMPANY,
             "深圳示例精密制造有限公司",
+            "何雨桐",
             "示范路8号",
             "示范路70号",
             "示范路90号",

@@ -1,5 +1,9 @@
 package org.chancery.engine.scenario;
 
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.api.account.Principal;
+import org.chancery.engine.api.Actor;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.HashSet;
@@ -45,6 +49,16 @@ public final class ScenarioCase {
         return number;
     }
 
+    /** Returns the applicant, if that is a company. */
+    Optional<Actor> findCompany() {
+        return environment
+                .transactions()
+                .run(connection -> EngineTransaction.of(connection).cases().findSummary(number))
+                .map(CaseEntity::applicant)
+                .filter(applicant -> Principal.findCompanyCode(applicant).isPresent())
+                .map(company -> new Actor(company, Actor.PUBLIC, ScenarioActors.APPLICANT.roles(), Set.of()));
+    }
+
     CaseService.View view() {
         return environment.cases().view(ScenarioActors.AUDITOR, number);
     }
@@ -81,7 +95,7 @@ public final class ScenarioCase {
     Stream<NotificationService.CaseNotification> notifications() {
         return environment
                 .service(NotificationService.class)
-                .list(ScenarioActors.APPLICANT, NotificationService.MAX_RESULTS)
+                .list(findCompany().orElse(ScenarioActors.APPLICANT), NotificationService.MAX_RESULTS)
                 .stream()
                 .filter(notification -> notification.caseNumber().equals(number));
     }

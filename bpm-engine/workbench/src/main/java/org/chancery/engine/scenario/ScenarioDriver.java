@@ -45,10 +45,6 @@ public final class ScenarioDriver {
     private final ScenarioJobRunner jobs;
     private final ScenarioIdentities identities;
     private final List<ScenarioCase> cases = new ArrayList<>();
-
-    /** The applicants that are companies, by case number. */
-    private final Map<String, Actor> companies = new HashMap<>();
-
     private int current = -1;
 
     public ScenarioDriver(ScenarioEnvironment environment) {
@@ -64,7 +60,7 @@ public final class ScenarioDriver {
     /** Returns the applicant of the current case. */
     public Actor applicant() {
         return findCurrentCase()
-                .map(known -> companies.get(known.number()))
+                .flatMap(ScenarioCase::findCompany)
                 .map(company -> company.withSecondFactorAt(environment.clock().instant()))
                 .orElseGet(identities::applicant);
     }
@@ -111,13 +107,6 @@ public final class ScenarioDriver {
 
     /** Makes a case that the last action started the current one. */
     public void addCase(String number) {
-        environment
-                .transactions()
-                .run(connection -> EngineTransaction.of(connection).cases().findSummary(number))
-                .map(CaseEntity::applicant)
-                .filter(applicant -> Principal.findCompanyCode(applicant).isPresent())
-                .ifPresent(company -> companies.put(
-                        number, new Actor(company, Actor.PUBLIC, ScenarioActors.APPLICANT.roles(), Set.of())));
         cases.add(new ScenarioCase(environment, number));
         current = cases.size() - 1;
     }

@@ -1,5 +1,7 @@
 package org.chancery.features.accounts;
 
+import org.chancery.engine.api.account.Principal;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -153,7 +155,9 @@ class AccountPacksTest {
     @Test
     void bidderDoesNotSeeHowManyOthersHaveBid() {
         play("public-tender", "sealed-bids.scenario");
-        String bid = NODE.cases().list(ScenarioActors.APPLICANT, "", 0, 100).stream()
+        Actor bidder = new Actor(
+                Principal.companyId("91440300MA5G7HKP74"), Actor.PUBLIC, ScenarioActors.APPLICANT.roles(), Set.of());
+        String bid = NODE.cases().list(bidder, "", 0, 100).stream()
                 .filter(summary -> summary.service().equals("tender-bid"))
                 .findFirst()
                 .orElseThrow()
@@ -161,7 +165,7 @@ class AccountPacksTest {
 
         String disclosed =
                 "\"name\":\"(%s)\"[^}]*\"value\""; // a receipt names every variable, but may withhold its value
-        assertThat(visibleTo(ScenarioActors.APPLICANT, bid))
+        assertThat(visibleTo(bidder, bid))
                 .containsPattern(disclosed.formatted("bidHash"))
                 .doesNotContainPattern(disclosed.formatted("bidCount|pendingBids|newCount|newPending"));
     }

@@ -1,6 +1,5 @@
 package org.chancery.features.attestations.engine;
 
-import org.chancery.engine.spi.model.ProcessMetadata;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.chancery.engine.spi.cases.CaseTable;
 import org.chancery.engine.spi.form.LookupExtension;
 import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
+import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.scenario.ScenarioExtension;

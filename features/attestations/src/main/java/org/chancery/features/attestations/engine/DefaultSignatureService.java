@@ -88,7 +88,8 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
             }
         }
         PreparedDocumentRepository.Details details = document.details();
-        boolean canSign = actor.agent().isEmpty() && view.party()
+        boolean canSign = actor.agent().isEmpty()
+                && view.party()
                         .filter(name -> details.signers().contains(name) && !signed.containsKey(name))
                         .isPresent()
                 && view.caseEntity().endedAt().isEmpty()
@@ -176,7 +177,7 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
 
     private View requireSignable(Connection connection, Actor actor, String caseNumber, int number) {
         View view = view(connection, actor, caseNumber);
-        if (!toSummary(view, view.get(number)).canSign()) {
+        if (!toSummary(view, view.get(number), actor).canSign()) {
             throw new EngineException.NotPermitted("signature.not-wanted", Map.of());
         }
         return view;
