@@ -1,5 +1,6 @@
 package org.chancery.distribution;
 
+import org.chancery.engine.api.cases.ApplicationDraftService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -202,7 +203,7 @@ class PublicPortalIT {
 
     @Test
     void linkToAnotherTenderLeavesASavedBidAlone() {
-        Page page = console.openAs("buyer", "en", ColorScheme.LIGHT, 1280, 800);
+        Page page = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate("apply/form/tender-bid?register=tenders&key=ZB-LATE");
         page.locator("input[id*=c-contactName]").fill("Lin");
         page.locator("#save-draft").click();
@@ -217,17 +218,20 @@ class PublicPortalIT {
         page.getByText("中文").click();
         assertThat(page.getByText("您已暂存本事项的另一份申请")).isVisible();
         screens.check(page, "other-saved", "zh");
+        Engine engine = console.bean(Engine.class);
+        Actor founder = engine.accounts().findByUsername("founder").orElseThrow().actor();
+        engine.service(ApplicationDraftService.class).delete(founder, "tender-bid");
     }
 
     @Test
     void unsentAnswersForOneTenderDoNotReplaceAnother() {
         Page page = console.openAs("founder", "en", ColorScheme.LIGHT, 1280, 800);
-        page.navigate("apply/form/tender-objection?register=tenders&key=ZB-LATE");
+        page.navigate("apply/form/tender-objection?as=me&register=tenders&key=ZB-LATE");
         page.locator("textarea[id*=c-interest]").fill("A bidder");
         page.locator("textarea[id*=c-objection]").click();
         page.waitForFunction("() => JSON.stringify({ ...sessionStorage, ...localStorage }).includes('A bidder')");
 
-        page.navigate("apply/form/tender-objection?register=tenders&key=ZB-WON");
+        page.navigate("apply/form/tender-objection?as=me&register=tenders&key=ZB-WON");
 
         assertThat(page.locator("input[id*=c-tenderNumber]")).hasValue("ZB-WON");
         assertThat(page.locator("textarea[id*=c-interest]")).isEmpty();

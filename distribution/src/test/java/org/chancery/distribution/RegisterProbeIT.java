@@ -1,5 +1,7 @@
 package org.chancery.distribution;
 
+import org.chancery.engine.api.account.Principal;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Clock;
@@ -45,6 +47,7 @@ class RegisterProbeIT {
     private static final Actor REGISTRAR = ScenarioActors.named("land");
     private static final String OWNER_ID = "650102199003074516";
     private static final String STRANGER_ID = "110101199003070011";
+    private static final String STRANGER_CODE = "91440300MA5EX0316R";
 
     private static final String HELD_UNIT = "650102001001GB00900W00000000";
     private static final String FREE_UNIT = "500103001001GB00700F00010003";
@@ -131,7 +134,7 @@ class RegisterProbeIT {
                         "fund-review",
                         "reviewedProject",
                         List.of("CY-2025-0100", "CY-2025-0101", "CY-2025-0999"),
-                        form("contactName=何示例 report=已投产"),
+                        form("contactName=何示例 report=已投产 creditCode=" + STRANGER_CODE),
                         Map.of()));
     }
 
@@ -156,21 +159,24 @@ class RegisterProbeIT {
 
     /** Applies, and returns what the stranger can read, without the key and whatever differs between any two cases. */
     private static List<String> observe(Probe probe, String key) {
-        String number = start(STRANGER, probe.service(), probe.form(), probe.keyField(), key);
+        Actor stranger = probe.service().equals("fund-review")
+                ? new Actor(Principal.companyId(STRANGER_CODE), Actor.PUBLIC, STRANGER.roles(), Set.of())
+                : STRANGER;
+        String number = start(stranger, probe.service(), probe.form(), probe.keyField(), key);
         if (!probe.identityCheck().isEmpty()) {
             complete(number, probe.identityCheck());
         }
         CaseService cases = NODE.cases();
-        CaseService.View view = cases.view(STRANGER, number);
-        List<CaseService.Step> history = cases.auditTrail(STRANGER, number);
+        CaseService.View view = cases.view(stranger, number);
+        List<CaseService.Step> history = cases.auditTrail(stranger, number);
         List<Object> seen = new ArrayList<>(List.of(view.summary().status(), view.tokens(), view.passed()));
         seen.addAll(view.fields());
         history.forEach(step -> seen.add(List.of(step.transition(), step.element(), step.details())));
         history.stream().map(CaseService.Step::leaf).distinct().forEach(leaf -> {
-            seen.addAll(cases.reevaluateDecisions(STRANGER, number, leaf));
-            seen.addAll(maskRandomParts(cases.receipt(STRANGER, number, leaf).text()));
+            seen.addAll(cases.reevaluateDecisions(stranger, number, leaf));
+            seen.addAll(maskRandomParts(cases.receipt(stranger, number, leaf).text()));
         });
-        cases.withdraw(STRANGER, number); // or its holds would change the next probe
+        cases.withdraw(stranger, number); // or its holds would change the next probe
         return seen.stream()
                 .map(item -> item.toString().replace(key, "KEY").replace(number, "CASE"))
                 .toList();

@@ -143,6 +143,11 @@ public final class PermitFixture implements AutoCloseable {
         return new Actor("p-" + UUID.randomUUID(), "public", Set.of(Actor.Role.APPLICANT), Set.of());
     }
 
+    /** Returns an applicant who works for a public body. */
+    public static Actor newStaffApplicant() {
+        return new Actor("p-" + UUID.randomUUID(), "office", Set.of(Actor.Role.APPLICANT), Set.of());
+    }
+
     void advanceClock(Duration time) {
         clockOffset.updateAndGet(time::plus);
     }

@@ -136,7 +136,7 @@ class AlertQueueIT {
     void auditOfficeSeesTheLineVoucherAndApproverOfAPaymentThatOverspends() {
         String payment = engine.cases()
                 .start(
-                        actor("founder"),
+                        actor("official"),
                         "budget-payment",
                         Map.of(
                                 "lineCode",

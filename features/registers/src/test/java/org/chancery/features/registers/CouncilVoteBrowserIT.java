@@ -1,5 +1,6 @@
 package org.chancery.features.registers;
 
+import org.chancery.engine.PermitFixture;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +37,7 @@ class CouncilVoteBrowserIT {
             String number = new RetryingClient(Duration.ofMinutes(1))
                     .call(() -> engine.cases()
                             .start(
-                                    ScenarioActors.APPLICANT,
+                                    PermitFixture.newStaffApplicant(),
                                     "chain-governance",
                                     GovernancePackTest.motion("land"),
                                     "motion"));

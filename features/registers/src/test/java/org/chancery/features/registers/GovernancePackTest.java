@@ -39,7 +39,7 @@ class GovernancePackTest {
     private static final Map<String, Object> VOTE = Map.of("choice", "for");
 
     private final ServiceBundle pack = ShippedPacks.bundle(ShippedPacks.files("chain-governance"), LegalClock.china());
-    private final Actor proposer = PermitFixture.newApplicant();
+    private final Actor proposer = PermitFixture.newStaffApplicant();
 
     @AutoClose
     private final Engine engine = TestEngines.start(

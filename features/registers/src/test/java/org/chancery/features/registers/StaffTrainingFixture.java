@@ -165,7 +165,7 @@ record StaffTrainingFixture(Engine engine) {
 
     void revoke(Actor holder) {
         String number = apply(
-                PermitFixture.newApplicant(),
+                PermitFixture.newStaffApplicant(),
                 "staff-training-revoke",
                 Map.of("holder", holder.personId(), "report", "已调离"));
         complete(TRAINER, number, Map.of("decision", "grant"));

@@ -85,8 +85,8 @@ public final class FormSchemaLocalizer {
         if (component.has("dateLabel")) {
             putIfPresent(component, "dateLabel", texts.get("field." + key));
         }
-        if (component.path("readonly").asBoolean(false)) {
-            component.remove("description"); // input hints are irrelevant in read-only fields
+        if (component.path("readonly").asBoolean(false) || isOwnEntryChoice(component)) {
+            component.remove("description"); // nothing is typed here
         } else {
             putIfPresent(component, "description", texts.get("help." + key));
         }
@@ -120,5 +120,9 @@ public final class FormSchemaLocalizer {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean isOwnEntryChoice(JsonNode component) {
+        return component.at("/properties/ownEntries").asBoolean(false);
     }
 }

@@ -120,8 +120,7 @@ final class ApplicationSteps {
             List<Suggestion> own = source.isEmpty() ? List.of() : bySource.apply(source);
             if (!own.isEmpty()) {
                 ObjectNode choice = ((ObjectNode) field).put("type", "radio");
-                choice.remove("description");
-                choice.withObject("/properties").remove("lookup");
+                choice.withObject("/properties").put("ownEntries", true).remove("lookup");
                 choice.withObject("/validate").retain("required");
                 ArrayNode options = choice.putArray("values");
                 own.forEach(

@@ -40,7 +40,8 @@ public class ApplicantErasurePanel extends Section {
         caseNumber = number;
         Actor actor = CurrentUser.actor();
         body.removeAll();
-        boolean applicant = actor.hasRole(Actor.Role.APPLICANT);
+        boolean applicant = actor.hasRole(Actor.Role.APPLICANT)
+ && engine.cases().findPrincipal(actor, number).isEmpty(); // an agent cannot ask for it
         setVisible(applicant);
         if (!applicant) {
             return;

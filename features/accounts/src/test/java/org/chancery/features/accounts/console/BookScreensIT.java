@@ -277,7 +277,7 @@ class BookScreensIT {
         String number = node.engine
                 .cases()
                 .start(
-                        node.actor("founder"),
+                        node.actor("official"),
                         "budget-payment",
                         Map.of(
                                 "lineCode",

@@ -61,15 +61,12 @@ record RegisterSuggestionProvider(Engine engine, ModelTextCache texts, MessageBu
                 .toList();
     }
 
+    /** Returns the title, with the balance or else the key. */
     private String describe(HoldingService.Holding holding, Locale locale) {
         HoldingFormatter words =
                 new HoldingFormatter(holding, texts.get(holding.definitionId(), locale), messages, locale);
-        return Stream.concat(
-                        Stream.of(words.title()),
-                        words.facts().entrySet().stream()
-                                .map(fact ->
-                                        messages.getTranslation("list.member", locale, fact.getKey(), fact.getValue())))
-                .collect(Collectors.joining(" · "));
+        List<String> details = words.facts().values().stream().limit(1).toList();
+        return Stream.concat(Stream.of(words.title()), details.stream()).collect(Collectors.joining(" · "));
     }
 
     private static Suggestion toSuggestion(RegisterDeclaration declaration, Entry entry) {
