@@ -170,6 +170,8 @@ class PortalIT {
                 .contains("In progress", "Start a business", "Promised by")
                 .doesNotContain(RegistrationCaseFixture.COMPANY);
         assertThat(cases.track(number, code).title()).isEmpty();
+        assertThat(track("\u200B" + number.replace('-', '　').replace('2', '２'), code.replace('-', '－')))
+                .contains("In progress");
     }
 
     @Test

@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,6 +16,7 @@ import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.transparency.PublicCaseService;
 import org.chancery.engine.api.transparency.PublicCaseService.Field;
 import org.chancery.engine.api.transparency.PublishedTotals;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.nextaction.NextActionReader;
 import org.chancery.engine.persistence.CaseLeafRepository;
@@ -101,11 +101,8 @@ public final class DefaultPublicCaseService implements PublicCaseService {
     }
 
     private CaseEntity requireTracked(String caseNumber, String code) {
-        byte[] given = code.toUpperCase(Locale.ROOT)
-                .replaceAll("[\\s-]", "")
-                .replace('O', '0')
-                .replaceAll("[IL]", "1")
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] given =
+                TypedText.toCode(code).replace('O', '0').replaceAll("[IL]", "1").getBytes(StandardCharsets.UTF_8);
         return transactions
                 .run(connection -> new CaseRepository(connection)
                         .findSummary(caseNumber)

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService.Summary;
 import org.chancery.engine.api.task.InboxService;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseHistoryService;
@@ -27,7 +28,7 @@ record CaseSearch(TransactionRunner transactions, CaseAccessPolicy rights) {
 
     /** See {@link InboxService#searchCases}. */
     List<Summary> find(Actor actor, String query) {
-        String normalized = TaskSearchQuery.normalize(query);
+        String normalized = TypedText.toSearchTerm(query);
         if (normalized.isEmpty()) {
             return List.of();
         }

@@ -20,6 +20,7 @@ import org.chancery.engine.api.task.InboxService.Value;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.api.value.StoredVariable;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.inbox.IndexedTask.SegmentKey;
 import org.chancery.engine.inbox.IndexedTask.Timing;
 import org.chancery.engine.organisation.TaskAssignment;
@@ -204,7 +205,7 @@ final class OpenTaskLoader {
                         layouts.publicTextKeys(task).stream()
                                 .map(taskVariables::get)
                                 .filter(Objects::nonNull))
-                .map(TaskSearchQuery::normalize)
+                .map(TypedText::toSearchTerm)
                 .distinct()
                 .collect(Collectors.joining("\n"));
         String jurisdiction = found.jurisdiction()

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.persistence.PersonalFieldRepository;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -70,7 +71,7 @@ final class PersonalDataBlindIndex {
                 .filter(field -> stored.containsKey(field.key()))
                 .flatMap(
                         field -> stored.get(field.key()).value().stream().flatMap(value -> personalTexts(field, value)))
-                .map(TaskSearchQuery::normalize)
+                .map(TypedText::toSearchTerm)
                 .collect(Collectors.toSet());
     }
 

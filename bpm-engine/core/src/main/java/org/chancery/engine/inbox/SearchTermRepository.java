@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.sql.Jdbc;
 
 /**
@@ -59,7 +60,7 @@ record SearchTermRepository(Connection connection) {
     }
 
     private static String toTerm(String text) {
-        return TaskSearchQuery.normalize(text)
+        return TypedText.toSearchTerm(text)
                 .codePoints()
                 .limit(MAX_TERM_LENGTH)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)

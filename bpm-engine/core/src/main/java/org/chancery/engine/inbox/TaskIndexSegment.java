@@ -14,6 +14,7 @@ import org.chancery.engine.api.task.InboxService.Row;
 import org.chancery.engine.api.task.InboxService.Sort;
 import org.chancery.engine.api.task.InboxService.Urgency;
 import org.chancery.engine.api.task.InboxService.Value;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.inbox.IndexedTask.SegmentKey;
 
 /**
@@ -81,7 +82,7 @@ final class TaskIndexSegment {
     boolean mayContainText(String normalized) {
         if (texts == null) {
             texts = tasks.stream().map(indexed -> indexed.texts).collect(Collectors.joining("\n"))
-                    + TaskSearchQuery.normalize(
+                    + TypedText.toSearchTerm(
                             tasks.stream().map(indexed -> indexed.task.id()).collect(Collectors.joining()));
         }
         return texts.contains(normalized);

@@ -1,15 +1,10 @@
 package org.chancery.engine.inbox;
 
-import java.text.Normalizer;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import org.chancery.engine.api.value.TypedText;
 
 /** Matches a user's search text against tasks. */
 final class TaskSearchQuery {
-
-    /** Spaces, dashes and the invisible characters that pasted text often contains. */
-    private static final Pattern IGNORED_CHARACTERS = Pattern.compile("[\\p{Z}\\p{Pd}\\p{Cc}\\p{Cf}]");
 
     private final String normalized;
     private final String asId;
@@ -17,17 +12,10 @@ final class TaskSearchQuery {
     private final int token;
 
     TaskSearchQuery(String input, PersonalDataBlindIndex blindIndex) {
-        this.normalized = normalize(input);
+        this.normalized = TypedText.toSearchTerm(input);
         this.asId = input.replaceAll("[\\p{Z}\\p{Cc}\\p{Cf}]", "");
         this.blindIndex = blindIndex;
         this.token = blindIndex.token(normalized);
-    }
-
-    static String normalize(String text) {
-        return IGNORED_CHARACTERS
-                .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
-                .replaceAll("")
-                .toLowerCase(Locale.ROOT);
     }
 
     /** Returns the matching tasks of the segment. */

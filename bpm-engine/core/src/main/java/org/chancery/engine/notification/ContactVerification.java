@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.Contact;
+import org.chancery.engine.api.value.TypedText;
 
 /**
  * An address that a user claims, and the verification code sent to it. It is retained after confirmation or
@@ -54,8 +55,7 @@ record ContactVerification(
 
     boolean matches(String input) {
         return MessageDigest.isEqual(
-                code.getBytes(StandardCharsets.UTF_8),
-                input.replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8));
+                code.getBytes(StandardCharsets.UTF_8), TypedText.toCode(input).getBytes(StandardCharsets.UTF_8));
     }
 
     ContactVerification confirm() {

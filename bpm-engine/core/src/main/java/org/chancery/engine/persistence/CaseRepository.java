@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.gate.GateTransaction;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
@@ -336,9 +338,11 @@ public record CaseRepository(Connection connection) implements CaseStore {
     private List<CaseEntity> page(String condition, List<Object> values, String query, int offset, int limit) {
         String filter = "";
         if (!query.isBlank()) {
-            filter = " and (lower(c.NUMBER_) like ? escape '!' or lower(c.TITLE_) like ? escape '!')";
-            String pattern = "%" + query.strip().toLowerCase(Locale.ROOT).replaceAll("([!%_])", "!$1") + "%";
-            values.addAll(List.of(pattern, pattern));
+            filter = " and (replace(lower(c.NUMBER_), '-', '') like ? escape '!' or lower(c.TITLE_) like ? escape '!'"
+                    + " or lower(c.TITLE_) like ? escape '!')";
+            Stream.of(TypedText.toCode(query), TypedText.trim(query), TypedText.fold(query))
+                    .map(text -> "%" + text.toLowerCase(Locale.ROOT).replaceAll("([!%_])", "!$1") + "%")
+                    .forEach(values::add);
         }
         values.addAll(List.of(limit, offset));
         return Jdbc.query(

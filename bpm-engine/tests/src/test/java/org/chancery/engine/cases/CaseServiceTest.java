@@ -215,6 +215,10 @@ class CaseServiceTest {
         }
         assertThat(fixture.cases().list(AUDITOR, "%", 0, 10)).isEmpty();
         assertThat(fixture.cases().list(AUDITOR, "天山", 0, 1)).hasSize(1);
+        String listed = fixture.cases().list(AUDITOR, "天山", 0, 1).getFirst().number();
+        assertThat(fixture.cases()
+                        .list(AUDITOR, "\u200B" + listed.replace('-', '　').replace('2', '２'), 0, 10))
+                .hasSize(1);
     }
 
     @Test

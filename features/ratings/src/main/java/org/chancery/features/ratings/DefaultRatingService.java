@@ -15,6 +15,7 @@ import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.EngineException.InvalidInput.Problem;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
@@ -39,7 +40,7 @@ record DefaultRatingService(
     @Override
     public void rate(Actor actor, String caseNumber, Grade grade, String comment, String phone) {
         Map<String, String> personal =
-                grade.isNegative() ? validatePersonalFields(comment.strip(), phone.strip()) : Map.of();
+                grade.isNegative() ? validatePersonalFields(comment.strip(), TypedText.fold(phone)) : Map.of();
         transactions.run(connection -> requireRateable(
                 connection, actor, caseNumber)); // check first, so that a rejected request creates no key
         if (!personal.isEmpty()) {

@@ -64,6 +64,8 @@ class IssuedDocumentServiceTest {
             assertThatThrownBy(() -> documents.get(other, code)).isInstanceOf(EngineException.NotFound.class);
         }
         assertThat(documents.check("A".repeat(22))).isEmpty();
+        assertThat(documents.check("\u200B" + code.replaceFirst(".{11}", "$0\u3000")))
+                .isPresent();
         assertThat(String.join("", node.records())).doesNotContain(code);
     }
 

@@ -78,7 +78,8 @@ class RegisterLoadTest {
             number,area/a,1//a,2            | 4 number load.duplicate
             number,area/known,2             | 2 number load.exists
             number,area/,1                  | 2 number register.key
-            number,area/a\u200b,1           | 2 number register.key
+            number,area/a\u200bb,1          | 2 number register.key
+            number,area/a,1/a\u200b,2       | 3 number load.duplicate
             number,area/a,1,x               | 2  load.cells
             number,area/a,1/b,"1"x          | 3  load.malformed
             number,area,validFrom/a,1,today | 2 validFrom field.date

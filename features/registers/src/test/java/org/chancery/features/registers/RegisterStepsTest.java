@@ -161,6 +161,20 @@ class RegisterStepsTest {
     }
 
     @Test
+    void typedKeyFindsItsEntryAndAnExactOneComesFirst() {
+        List.of("TY-1", "TY-2", "ty-2").forEach(key -> node.file("create", key, "size", 1));
+
+        assertThat(node.registers().locate(REGISTRAR, PARCELS, "\u200Bｔｙ－１\u00A0"))
+                .isEqualTo("TY-1");
+        assertThat(node.registers().locate(REGISTRAR, PARCELS, "ty-2")).isEqualTo("ty-2");
+        assertThat(node.registers()
+                        .search(REGISTRAR, PARCELS, "number", "ＴＹ－", "")
+                        .entries())
+                .extracting(entry -> entry.key())
+                .containsExactly("TY-1", "TY-2");
+    }
+
+    @Test
     void holdBlocksOtherCasesUntilItsCaseEnds() {
         node.file("create", "F-1", "size", 1);
         Filed holder = node.file("reserve", "F-1", "size", 2);

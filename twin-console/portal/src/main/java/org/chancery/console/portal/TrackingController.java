@@ -11,7 +11,6 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,6 +24,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.transparency.PublicCaseService;
+import org.chancery.engine.api.value.TypedText;
 import org.jsoup.nodes.Element;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -59,12 +59,13 @@ record TrackingController(
                                                 page.t("track.unknown.text"))))));
     }
 
-    private Optional<CaseService.Summary> find(String number, String code) {
+    private Optional<CaseService.Summary> find(String typed, String code) {
+        String number = TypedText.toCaseNumber(typed);
         if (!NUMBER.matcher(number).matches() || code.length() > MAX_CODE_LENGTH) {
             return Optional.empty();
         }
         try {
-            return Optional.of(engine.service(PublicCaseService.class).track(number.toUpperCase(Locale.ROOT), code));
+            return Optional.of(engine.service(PublicCaseService.class).track(number, code));
         } catch (EngineException.NotFound unknown) {
             return Optional.empty();
         }

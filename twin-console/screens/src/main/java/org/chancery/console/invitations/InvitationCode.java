@@ -1,8 +1,8 @@
 package org.chancery.console.invitations;
 
 import java.util.HexFormat;
-import java.util.Locale;
 import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.ledger.Sha256;
 
 /**
@@ -17,7 +17,7 @@ public record InvitationCode(String text) {
 
     /** Ignores case, spaces and hyphens. */
     public String hash() {
-        return Sha256.base64Url(text.replaceAll("[\\s-]", "").toUpperCase(Locale.ROOT));
+        return Sha256.base64Url(TypedText.toCode(text));
     }
 
     @Override

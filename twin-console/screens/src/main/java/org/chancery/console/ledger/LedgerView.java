@@ -39,6 +39,7 @@ import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineAvailability;
 import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
@@ -234,7 +235,7 @@ public class LedgerView extends AbstractConsoleView implements BeforeEnterObserv
 
     /** A case that the user may not see has no entries, like one that does not exist. */
     private List<Long> findCaseEntries(String text) {
-        String number = text.toUpperCase(Locale.ROOT);
+        String number = TypedText.toCaseNumber(text);
         if (!CASE_NUMBER.matcher(number).matches() || !shards.shardOf(number).equals(shard.shard())) {
             return List.of();
         }

@@ -13,12 +13,15 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.EngineException.InvalidInput.Problem;
 import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.api.value.SpreadsheetText;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.api.value.ValueKind;
 import org.chancery.engine.spi.expression.CompiledExpression;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Validates input against a form and returns typed values. All problems are reported at once, in form order.
  *
  * <p>An empty value is treated as absent, except for a list of persons: an empty list removes all entries, while an
- * absent one leaves them unchanged. Values are returned as {@linkplain CaseValues case values}.
+ * absent one leaves them unchanged. Values are returned as {@linkplain CaseValues case values}. A value that does not fit its field's format is accepted in {@linkplain TypedText another spelling} that does.
  */
 public final class FormInputValidator {
 
@@ -277,6 +280,38 @@ public final class FormInputValidator {
         if (!(raw instanceof String text)) {
             return reject(problems, problem(name, "field.text"));
         }
+        List<Problem> asEntered = new ArrayList<>();
+        Optional<Object> value = checkText(field, name, text, asEntered);
+        if (value.isEmpty() && hasFormat(field) && text.length() <= MAX_TEXT_LENGTH && isStorable(text)) {
+            if (SpreadsheetText.isDamaged(TypedText.trim(text))) {
+                return reject(problems, problem(name, "field.damaged"));
+            }
+            value = respell(field, name, text);
+        }
+        return value.or(() -> reject(problems, asEntered.getFirst()));
+    }
+
+    /** Returns false for free text, such as a name, which is stored as it was entered. */
+    private static boolean hasFormat(FormField field) {
+        return field.check().isPresent()
+                || field.lookup().isPresent()
+                || field.limits().pattern().isPresent()
+                || FORMATS.containsKey(field.limits().format());
+    }
+
+    /** A field's check decides alone which spellings mean the same. */
+    private Optional<Object> respell(FormField field, String name, String text) {
+        Function<String, Optional<Object>> check = spelling -> checkText(field, name, spelling, new ArrayList<>());
+        return field.check().isPresent()
+                ? field.check()
+                        .map(validators::get)
+                        .map(own -> own.normalize(text))
+                        .flatMap(check)
+                : TypedText.resolve(text, spelling -> check.apply(spelling).isPresent())
+                        .flatMap(check);
+    }
+
+    private Optional<Object> checkText(FormField field, String name, String text, List<Problem> problems) {
         FormField.Constraints constraints = field.limits();
         int max = Math.min(constraints.maxLength().orElse(MAX_TEXT_LENGTH), MAX_TEXT_LENGTH);
         if (text.length() > max) {
@@ -330,7 +365,7 @@ public final class FormInputValidator {
             if (text.length() > 2 * CaseValues.MAX_PRECISION) {
                 return reject(problems, problem(name, "field.number"));
             }
-            number = new BigDecimal(text);
+            number = new BigDecimal(TypedText.toNumber(text));
         } catch (NumberFormatException e) {
             return reject(problems, problem(name, "field.number"));
         }
@@ -371,7 +406,8 @@ public final class FormInputValidator {
 
     private static Optional<Object> convertTime(FormField field, String name, Object raw, List<Problem> problems) {
         try {
-            return Optional.ofNullable(CaseValues.parse(field.kind().valueKind(), String.valueOf(raw)));
+            String text = SpreadsheetText.toIsoDate(TypedText.fold(String.valueOf(raw)));
+            return Optional.ofNullable(CaseValues.parse(field.kind().valueKind(), text));
         } catch (InvalidInput e) {
             return reject(problems, problem(name, field.kind() == FormField.Kind.DATE ? "field.date" : "field.time"));
         }
@@ -426,7 +462,8 @@ public final class FormInputValidator {
 
     private static boolean isEmpty(@Nullable Object raw) {
         return raw == null
-                || (raw instanceof String text && text.isBlank())
+                || (raw instanceof String text
+                        && (text.isBlank() || TypedText.trim(text).isEmpty()))
                 || (raw instanceof List<?> list && list.isEmpty());
     }
 

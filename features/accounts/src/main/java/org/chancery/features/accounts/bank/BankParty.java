@@ -1,8 +1,8 @@
 package org.chancery.features.accounts.bank;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import java.util.Locale;
 import java.util.Objects;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.ledger.Sha256;
 
 /**
@@ -29,11 +29,11 @@ public record BankParty(String name, String number, String bank) {
 
     /** Converts what a person has typed to the electronic format. */
     public static BankParty parse(String name, String number, String bank) {
-        String compact = number.replace("-", "").replace(" ", "").toUpperCase(Locale.ROOT);
+        String compact = TypedText.toCode(number);
         return new BankParty(
                 name.strip(),
-                Iban.isMeant(compact) ? compact : number.replace(" ", ""),
-                bank.replaceAll("[ -]", "").toUpperCase(Locale.ROOT));
+                Iban.isMeant(compact) ? compact : TypedText.fold(number).replace(" ", ""),
+                TypedText.toCode(bank));
     }
 
     /** Returns whether the number is meant as an IBAN, but has the wrong length or check digits. */

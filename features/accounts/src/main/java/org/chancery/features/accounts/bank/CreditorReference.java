@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.chancery.engine.api.value.TypedText;
 
 /** The references by which payers name a request (ISO 11649): {@code RF}, two check digits and twelve random digits. */
 public final class CreditorReference {
@@ -22,10 +23,10 @@ public final class CreditorReference {
         return String.format(Locale.ROOT, "RF%02d%012d", 98 - (number * 1_000_000 + SUFFIX) % 97, number);
     }
 
-    /** Returns what looks like a reference in a payer's text, whatever its case and spacing. */
+    /** Returns what looks like a reference in a payer's text, whatever its case, width and spacing. */
     public static List<String> findAll(String text) {
         return REFERENCE
-                .matcher(text.toUpperCase(Locale.ROOT).replaceAll("[\\s-]", ""))
+                .matcher(TypedText.toCode(text))
                 .results()
                 .map(MatchResult::group)
                 .toList();

@@ -25,6 +25,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.EngineServices;
 import org.chancery.engine.api.value.SpreadsheetText;
 import org.chancery.engine.api.value.SpreadsheetText.Source;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.features.registers.RegisterLoadService.Problem;
 import org.chancery.features.registers.RegisterLoadService.Report;
@@ -117,7 +118,7 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
 
     private static Report read(RegisterDeclaration declaration, Iterator<CSVRecord> records, Batches batches) {
         List<String> columns =
-                records.hasNext() ? records.next().stream().map(String::strip).toList() : List.of();
+                records.hasNext() ? records.next().stream().map(TypedText::trim).toList() : List.of();
         Optional<Problem> header = checkHeader(declaration, columns);
         if (header.isPresent()) {
             return Report.of(header.get());
@@ -180,7 +181,9 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
             Map<String, String> cells = new HashMap<>();
             for (int i = 0; i < columns.size(); i++) {
                 String column = columns.get(i);
-                String cell = record.get(i).strip();
+                String cell = column.equals(register.key())
+                        ? toKey(record.get(i))
+                        : record.get(i).strip();
                 if (column.isEmpty() && !cell.isEmpty()) {
                     reject(new Problem(line, "", "load.unnamed-column", Map.of("column", i + 1)));
                     return;
@@ -209,18 +212,30 @@ public record CsvLoader(EngineServices services, Actor actor, String register, b
             }
         }
 
+        /** Gives a key the spelling that its field's pattern asks for, so that duplicates are found. */
+        private String toKey(String cell) {
+            String key = TypedText.trim(cell);
+            return register.field(register.key())
+                    .filter(field -> field.check().isEmpty())
+                    .flatMap(field -> field.limits().pattern())
+                    .flatMap(pattern ->
+                            TypedText.resolve(key, text -> pattern.matcher(text).find()))
+                    .orElse(key);
+        }
+
         private boolean isDate(String column) {
             return register.field(column)
                     .map(field -> field.kind() == FormField.Kind.DATE)
                     .orElse(column.equals(RegisterLoadService.VALID_FROM));
         }
 
-        /** A field's check may change the case of a key, as for the last character of an identity number. */
+        /** A field's check may change the case of a key and remove its separators, as for an identity number. */
         private long hash(String key) {
-            boolean checked =
-                    register.field(register.key()).flatMap(FormField::check).isPresent();
-            return ByteBuffer.wrap(Sha256.of(checked ? key.toUpperCase(Locale.ROOT) : key))
-                    .getLong();
+            String compared = register.field(register.key())
+                    .filter(field -> field.check().isPresent())
+                    .map(field -> field.identifies() ? TypedText.toCode(key) : key.toUpperCase(Locale.ROOT))
+                    .orElse(key);
+            return ByteBuffer.wrap(Sha256.of(compared)).getLong();
         }
 
         /** Hands over earlier rows first while problems are still listed, so that they appear in the file's order. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.disclosure.DataRequest;
@@ -76,7 +77,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
 
     @Override
     public Optional<IssuedDocument> check(String code) {
-        return Optional.of(code)
+        return Optional.of(TypedText.fold(code).replace(" ", "")) // case and hyphens are part of the code
                 .filter(text -> text.matches("[\\w-]{22}"))
                 .flatMap(wellFormed -> context.shard()
                         .disclosures()

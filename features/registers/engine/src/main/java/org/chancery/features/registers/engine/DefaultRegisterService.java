@@ -21,6 +21,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.value.CanonicalJson;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.disclosure.DataRequest.Channel;
@@ -75,9 +76,8 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
             }
             String item = String.join(" ", field, prefix.strip(), after);
             requireSearchable(declaration, actor, field, session, item);
-            List<EntryRepository.Match> matches = field.equals(declaration.key())
-                    ? entries.searchKeys(prefix.strip(), after, PAGE_SIZE + 1)
-                    : entries.searchIndex(field, prefix.strip(), after, PAGE_SIZE + 1);
+            List<EntryRepository.Match> matches =
+                    findMatches(entries, field.equals(declaration.key()), field, prefix, after);
             return new Page(
                     matches.stream()
                             .limit(PAGE_SIZE)
@@ -87,6 +87,21 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
                             ? Optional.of(matches.get(PAGE_SIZE - 1).position())
                             : Optional.empty());
         }));
+    }
+
+    /** Every page uses the same spelling of the prefix: the first that has any match. */
+    private static List<EntryRepository.Match> findMatches(
+            EntryRepository entries, boolean byKey, String field, String prefix, String after) {
+        BiFunction<String, String, List<EntryRepository.Match>> page = (start, position) -> byKey
+                ? entries.searchKeys(start, position, PAGE_SIZE + 1)
+                : entries.searchIndex(field, start, position, PAGE_SIZE + 1);
+        String typed = TypedText.trim(prefix);
+        List<EntryRepository.Match> matches = page.apply(typed, after);
+        return matches.isEmpty()
+                ? TypedText.findKey(typed, start -> !page.apply(start, "").isEmpty())
+                        .map(start -> page.apply(start, after))
+                        .orElse(matches)
+                : matches;
     }
 
     @Override

@@ -123,7 +123,16 @@ record EntryFactory(
         List<Problem> problems = new ArrayList<>();
         for (FormField field : declaration.fields()) {
             if (!field.personal()) {
-                validate(field, entry.values().get(field.key()), problems);
+                Object stored = entry.values().get(field.key());
+                // A form would accept another spelling, but a deployment does not rewrite entries.
+                if (validate(field, stored, problems) instanceof String
+                        && field.limits()
+                                .pattern()
+                                .filter(pattern ->
+                                        !pattern.matcher(String.valueOf(stored)).find())
+                                .isPresent()) {
+                    problems.add(new Problem(field.key(), "field.pattern", Map.of()));
+                }
             } else if (!entry.personal().containsKey(field.key())) {
                 validate(field, null, problems);
             }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.engine.api.json.JsonCodec;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
@@ -49,12 +50,17 @@ final class EntryKeys {
     /** Returns the key under which the entry is stored: its reference in a personal register, otherwise the key itself. */
     String locate(String key, Map<String, FieldValidator> checks) {
         return !register.personal()
-                ? key.strip()
+                ? findStored(key)
                 : reference(register.field(register.key())
                         .flatMap(FormField::check)
                         .map(check -> checks.get(check).normalize(key))
                         .orElse(key)
                         .strip());
+    }
+
+    /** Returns the key of the entry that is meant; if there is none, the text without the spaces around it. */
+    private String findStored(String typed) {
+        return entries.resolveKey(typed).orElseGet(() -> TypedText.trim(typed));
     }
 
     /** Returns the id of the subject key of an entry, whose key must be in its standard form. */
@@ -64,7 +70,7 @@ final class EntryKeys {
 
     /** Like {@link #subject(String)}, for a key as a user has entered it. */
     String locateSubject(String key, Map<String, FieldValidator> checks) {
-        return register.personal() ? subjectOf(locate(key, checks)) : subject(key.strip());
+        return register.personal() ? subjectOf(locate(key, checks)) : subject(findStored(key));
     }
 
     boolean isErased(String reference) {

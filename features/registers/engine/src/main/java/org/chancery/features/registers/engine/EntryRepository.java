@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.value.CaseValues;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.registers.RegisterDeclaration;
@@ -138,6 +139,11 @@ record EntryRepository(Connection connection, String register) {
                 encode(key),
                 first,
                 last);
+    }
+
+    /** Returns the key of the entry that a typed key means. Not for a personal register, which stores references. */
+    Optional<String> resolveKey(String typed) {
+        return TypedText.findKey(typed, key -> findLatest(key).isPresent());
     }
 
     /** Returns latest versions in the order of their keys. */

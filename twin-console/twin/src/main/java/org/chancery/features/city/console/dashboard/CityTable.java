@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 import org.chancery.features.city.twin.CityVocabulary;
 
@@ -57,11 +57,12 @@ class CityTable extends Section {
         CityViewLocation query = view.location();
         List<Row> all = allRows(view).toList();
         updateFilters(view, all.stream().map(Row::type).distinct().toList());
-        String searchText = query.get(Param.Q).toLowerCase(Locale.ROOT);
+        String searchText = TypedText.toSearchTerm(query.get(Param.Q));
         List<Row> found = all.stream()
                 .filter(row -> matches(query, Param.TYPE, row.type()) && matches(query, Param.DISTRICT, row.district()))
                 .filter(row -> matches(query, Param.GRADE, row.grade())
-                        && row.name().toLowerCase(Locale.ROOT).contains(searchText))
+                        && (searchText.isEmpty()
+                                || TypedText.toSearchTerm(row.name()).contains(searchText)))
                 .toList();
         int pages = Math.max(1, Math.ceilDiv(found.size(), PAGE_SIZE));
         int page = Math.min(query.page(), pages);
