@@ -8,7 +8,8 @@ import java.util.Set;
 
 /**
  * A citizen identity number (公民身份号码, GB 11643): a six-digit division code, an eight-digit birth date, a three-digit
- * sequence number and a check character. It is personal data, so {@code toString()} reveals no part of it.
+ * sequence number and a check character. Residence permits for Hong Kong, Macao and Taiwan have such a number. So has a
+ * foreigner's permanent residence card of 2023, which starts with 9, a province and a nationality instead. It is personal data, so {@code toString()} reveals no part of it.
  */
 public final class CitizenId {
 
@@ -27,7 +28,7 @@ public final class CitizenId {
         LENGTH,
         /** Not 17 digits followed by a digit or X. */
         CHARACTER,
-        /** The first two digits are not a province code. */
+        /** The first two digits, after any 9, are not a province code. */
         REGION,
         /** Digits 7–14 are not a valid date. */
         DATE,
@@ -64,7 +65,8 @@ public final class CitizenId {
         if (!hasNumericBody(text) || CHECK_CHARACTERS.indexOf(text.charAt(LENGTH - 1)) < 0) {
             return Optional.of(ValidationError.CHARACTER);
         }
-        if (!PROVINCES.contains(text.substring(0, 2))) {
+        int province = text.startsWith("9") ? 1 : 0;
+        if (!PROVINCES.contains(text.substring(province, province + 2))) {
             return Optional.of(ValidationError.REGION);
         }
         Optional<LocalDate> birthDate = parseBirthDate(text);

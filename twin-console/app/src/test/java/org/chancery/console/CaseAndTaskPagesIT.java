@@ -222,7 +222,7 @@ class CaseAndTaskPagesIT {
         assertThat(summary.locator(".decision-output")).hasText("Outcome of the check: Accepted");
         assertThat(summary).containsText("Decision on registrationGrant");
         assertThat(summary).containsText("Name of the legal representative李云杉");
-        assertThat(summary.locator(".hint")).containsText("Identity number of the legal representative");
+        assertThat(summary.locator(".hint")).containsText("Identity document number of the legal representative");
         Assertions.assertThat(page.content()).doesNotContain("430102198809120125", "13800000000", "kept in the office");
         assertThat(page.locator(".task-changes")).hasCount(0);
         assertOnScreen(page, ".form-panel > .primary");

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.chancery.engine.api.bundle.FieldValidator;
-import org.chancery.rules.CitizenId;
+import org.chancery.engine.api.value.TypedText;
+import org.chancery.rules.IdentityDocumentNumber;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.UnifiedSocialCreditCode;
 
@@ -27,7 +28,7 @@ public final class StandardFieldChecks {
                 "citizen-id",
                 new CitizenIdCheck(now, clock),
                 "credit-code",
-                value -> code("credit-code", UnifiedSocialCreditCode.validate(value)),
+                new CreditCodeCheck(),
                 "company-name",
                 StandardFieldChecks::validateName);
     }
@@ -44,12 +45,25 @@ public final class StandardFieldChecks {
                 : Optional.of("check.company-name.empty");
     }
 
-    /** Normalises a lower-case check character x to the standard's X before it is stored. */
+    private record CreditCodeCheck() implements FieldValidator {
+
+        @Override
+        public String normalize(String entered) {
+            return TypedText.toCode(entered);
+        }
+
+        @Override
+        public Optional<String> validate(String value) {
+            return code("credit-code", UnifiedSocialCreditCode.validate(value));
+        }
+    }
+
+    /** Accepts the number of any identity document, and stores its canonical form. */
     private record CitizenIdCheck(InstantSource now, LegalClock clock) implements FieldValidator {
 
         @Override
         public String normalize(String entered) {
-            return entered.strip().replaceFirst("x$", "X");
+            return IdentityDocumentNumber.normalize(TypedText.fold(entered));
         }
 
         @Override
@@ -59,7 +73,7 @@ public final class StandardFieldChecks {
 
         @Override
         public Optional<String> validate(String value) {
-            return code("citizen-id", CitizenId.validate(value, clock.toLocalDate(now.instant())));
+            return code("citizen-id", IdentityDocumentNumber.validate(value, clock.toLocalDate(now.instant())));
         }
     }
 

@@ -30,6 +30,7 @@ import org.chancery.engine.workbench.OfflineWorkbench;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
 import org.chancery.rules.CitizenId;
+import org.chancery.rules.IdentityDocumentNumber;
 import org.chancery.rules.TestCalendar;
 import org.chancery.rules.UnifiedSocialCreditCode;
 import org.junit.jupiter.api.Test;
@@ -175,6 +176,7 @@ class BusinessRegistrationBundleTest {
                 .containsExactlyInAnyOrder(
                         "legalRepName",
                         "legalRepId",
+                        "legalRepBorn",
                         "legalRepBarred",
                         "agentName",
                         "agentId",
@@ -199,7 +201,7 @@ class BusinessRegistrationBundleTest {
                 collectSubjects(JSON.readTree(bundle.resources().get(file)), subjects);
             }
         }
-        assertThat(subjects.remove("legalRep")).containsExactlyInAnyOrder("legalRepName", "legalRepId");
+        assertThat(subjects.remove("legalRep")).containsExactlyInAnyOrder("legalRepName", "legalRepId", "legalRepBorn");
         assertThat(subjects.remove("agent")).containsExactlyInAnyOrder("agentName", "agentId", "agentPhone");
         assertThat(subjects.remove("each")).containsExactly("naturalShareholders");
         assertThat(subjects.remove("notes")).hasSize(14).allMatch(field -> field.endsWith("Note"));
@@ -248,6 +250,9 @@ class BusinessRegistrationBundleTest {
         Set<String> codes = new TreeSet<>();
         for (CitizenId.ValidationError fault : CitizenId.ValidationError.values()) {
             codes.add("check.citizen-id." + fault.name().toLowerCase().replace('_', '-'));
+        }
+        for (IdentityDocumentNumber.ValidationError fault : IdentityDocumentNumber.ValidationError.values()) {
+            codes.add("check.citizen-id." + fault.name().toLowerCase());
         }
         for (UnifiedSocialCreditCode.ValidationError fault : UnifiedSocialCreditCode.ValidationError.values()) {
             codes.add("check.credit-code." + fault.name().toLowerCase().replace('_', '-'));

@@ -29,6 +29,18 @@ public final class FormSchemaLocalizer {
         return copy;
     }
 
+    /** Adds a hint to each input for an identity number, after any that it has, about the documents that it takes. */
+    static JsonNode addIdentityHint(JsonNode schema, String hint) {
+        for (JsonNode field : schema.findParents("key")) {
+            if (field.at("/properties/check").asString("").equals("citizen-id")
+                    && !field.path("readonly").asBoolean(false)) {
+                ((ObjectNode) field)
+                        .put("description", (field.path("description").asString("") + " " + hint).strip());
+            }
+        }
+        return schema;
+    }
+
     /** Returns a field's label. A key such as {@code list[0].field} uses the inner field's label. */
     static String label(JsonNode schema, String key, Map<String, String> texts) {
         String fieldKey = key.replaceAll("^.+]\\.", "");
