@@ -204,7 +204,7 @@ class PublicPortalIT {
     void linkToAnotherTenderLeavesASavedBidAlone() {
         Page page = console.openAs("buyer", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate("apply/form/tender-bid?register=tenders&key=ZB-LATE");
-        page.locator("input[id*=c-contactName]").fill("Lin");
+        page.locator("input[id*=c-bidHash]").fill("0a1b");
         page.locator("#save-draft").click();
         page.waitForURL("**/cases");
 

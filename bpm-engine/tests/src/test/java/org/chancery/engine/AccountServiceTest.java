@@ -34,6 +34,7 @@ import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.account.UserAccount.Access;
 import org.chancery.engine.api.account.UserAccount.ApiToken;
 import org.chancery.engine.api.account.UserAccount.AssuranceLevel;
+import org.chancery.engine.api.account.UserAccount.ContactType;
 import org.chancery.engine.api.account.UserAccount.Credentials;
 import org.chancery.engine.api.account.UserAccount.Invitation;
 import org.chancery.engine.api.account.UserAccount.Profile;
@@ -75,6 +76,75 @@ class AccountServiceTest {
     @AfterAll
     static void stop() {
         engine.close();
+    }
+
+    @Test
+    void mobileNumberIsOneUserNameHoweverItIsWritten() {
+        accounts.register("+86 139 0991 0001", "Ma", "old");
+
+        assertThat(find("１３９-0991-0001").username()).isEqualTo("13909910001");
+        assertThat(find("13909910001").allowsCodeSignIn()).isTrue();
+        assertRefused(() -> accounts.register("13909910001", "Other", "hash"), "user.username-taken");
+        create("13909910002", Access.CITIZEN); // nobody has confirmed this number
+        assertRefused(() -> accounts.recover("13909910002", "new"), "user.not-recoverable");
+    }
+
+    @Test
+    void phoneAloneNeverGivesAVerifiedIdentity() {
+        accounts.register("13909910003", "Ma", "old");
+        Actor owner = find("13909910003").actor();
+        bind("13909910003", "USA-100000003");
+        assertThat(find("13909910003").allowsCodeSignIn()).isFalse();
+        assertRefused(() -> accounts.changeName(owner, "Thief"), "user.verified-name");
+
+        accounts.recover("13909910003", "thief");
+
+        assertThat(find("13909910003").profile().assurance()).isEqualTo(AssuranceLevel.LOW);
+        assertRefused(() -> accounts.changeName(owner, "Thief"), "identity.lowered");
+        assertRefused(
+                () -> accounts.changeContact(owner, ContactType.EMAIL, "thief@example.org", true), "identity.lowered");
+    }
+
+    @Test
+    void newUserNameEndsSessionsAndTellsTheOldAddress() {
+        accounts.register("moving@example.org", "Ma", "hash");
+        accounts.register("13909910005", "Other", "hash");
+        UserAccount before = find("moving@example.org");
+        Actor ma = before.actor();
+        accounts.addToken(ma, ma.personId(), token(1));
+        accounts.changeContact(ma, ContactType.PHONE, "13909910005", false); // a family may share a phone
+        assertThat(find("13909910005").personId()).isNotEqualTo(ma.personId());
+        assertRefused(() -> accounts.changeContact(ma, ContactType.PHONE, "13909910005", true), "user.username-taken");
+
+        accounts.changeContact(ma, ContactType.PHONE, "139 0991 0004", true);
+
+        UserAccount after = find("13909910004");
+        assertThat(accounts.findByUsername("moving@example.org")).isEmpty();
+        assertThat(after.email()).contains("moving@example.org");
+        assertThat(after.generation()).isGreaterThan(before.generation());
+        assertThat(after.credentials().tokens()).isEmpty();
+        assertThat(identities().listNotices(ma).getFirst().formerAddress()).isEqualTo("13909910005");
+        assertRefused(() -> accounts.changeContact(ma, ContactType.PHONE, "", false), "user.invalid-username");
+        accounts.changeContact(ma, ContactType.EMAIL, "", false);
+        assertThat(find("13909910004").email()).isEmpty();
+    }
+
+    @Test
+    void onlyCitizensChangeTheirOwnDetails() {
+        accounts.register("renamed@example.org", "Ma", "hash");
+        Actor ma = find("renamed@example.org").actor();
+        accounts.changePostalAddress(ma, "示范路88号");
+        accounts.changeName(ma, "马　Ｌａｎ");
+        assertThat(find("renamed@example.org").profile().names()).containsExactly(Map.entry("und", "马　Ｌａｎ"));
+        assertThat(find("renamed@example.org").profile().contacts().postalAddress())
+                .isEqualTo("示范路88号");
+
+        create("details-clerk", CLERK);
+        accounts.acceptInvitation("details-clerk", "link", "hash");
+        Actor clerk = find("details-clerk").actor();
+        assertRefused(() -> accounts.changeName(clerk, "The Mayor"), "user.citizens-only");
+        assertRefused(
+                () -> accounts.changeContact(clerk, ContactType.EMAIL, "c@example.org", true), "user.citizens-only");
     }
 
     @Test

@@ -246,7 +246,7 @@ class AccountsIT {
 
     private static void confirmAddress(Page page, String link, String address) throws Exception {
         page.locator("a[href=" + link + "]").click();
-        submit(page, "#email", address);
+        submit(page, "#address", address);
         page.locator("#code").waitFor();
         submit(page, "#code", mailTo(address, "\\d{8}"));
     }

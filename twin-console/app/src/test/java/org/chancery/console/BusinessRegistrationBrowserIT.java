@@ -85,7 +85,7 @@ class BusinessRegistrationBrowserIT {
         assertThat(founder.locator(".error-summary")).containsText("企业名称：请填写此项");
 
         fillCompany(form, COMPANY).submit();
-        assertThat(founder.locator(".error-summary")).containsText("身份号码：请填写此项");
+        assertThat(founder.locator(".error-summary")).containsText("身份证件号码：请填写此项");
 
         fillPeople(form, "650102199003074517").submit(); // wrong check digit
         assertThat(founder.locator(".error-summary")).containsText("校验");
@@ -121,7 +121,6 @@ class BusinessRegistrationBrowserIT {
         return form.texts(Map.of(
                 "legalRepName", "陈思远",
                 "legalRepId", legalRepId,
-                "agentId", "650102199003074516",
                 "agentPhone", "13800000000"));
     }
 
@@ -267,7 +266,7 @@ class BusinessRegistrationBrowserIT {
         offline.navigate(page.toUri().toString());
         assertThat(offline.locator("[data-verdict=done] .notice-title")).containsText("Valid as of");
         assertThat(offline.locator("main")).containsText(COMPANY);
-        assertThat(offline.locator(".withheld")).containsText("Identity number");
+        assertThat(offline.locator(".withheld")).containsText("Identity document number");
         // Enlarge it: at three pixels per module, decoding succeeds or fails depending on the content.
         offline.locator("svg.qr").evaluate("code => { code.style.width = '720px'; code.style.height = '720px'; }");
         String code = QrReader.read(

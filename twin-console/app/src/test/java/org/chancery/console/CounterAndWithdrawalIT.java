@@ -70,7 +70,10 @@ class CounterAndWithdrawalIT {
         assertThat(clerk.locator(".notice-title")).hasText("您正在为陈思远代办申请");
         FormJsPage form = new FormJsPage(clerk);
         assertThat(clerk.locator("input[id$='-companyName']")).isEmpty();
-        BusinessRegistrationBrowserIT.fill(form, "乌鲁木齐云杉软件有限公司");
+        BusinessRegistrationBrowserIT.fillCompany(form, "乌鲁木齐云杉软件有限公司");
+BusinessRegistrationBrowserIT.fillPeople(form, "650102199003074516");
+assertThat(clerk.locator(".wizard")).not().containsText("650102199003074516"); // the clerk must see the card
+BusinessRegistrationBrowserIT.fillRest(form.text("agentId", "650102199003074516").next());
         form.submitUntil(clerk.locator(".confirmation"));
 
         String number = clerk.locator(".confirmation .case-number").textContent();

@@ -32,7 +32,8 @@ class EveryRouteIT {
         SampleDataFixture sample = new SampleDataFixture(console);
         checks = List.of(
                 new RouteCheck(ANONYMOUS, "login", "", ".demo"),
-                new RouteCheck(ANONYMOUS, "register", "", "#email"),
+                new RouteCheck(ANONYMOUS, "register", "", "#address"),
+                new RouteCheck(ANONYMOUS, "code-login", "", "#address"),
                 new RouteCheck(ANONYMOUS, "invitation", "", ".notice"),
                 new RouteCheck(ANONYMOUS, "second-factor", "", ".login a"),
                 new RouteCheck(ANONYMOUS, "verify", "", ".drop"),

@@ -76,12 +76,14 @@ public final class AccountTransactions {
 
     /** Saves an account, and adds these notices for its user. */
     void save(Connection connection, UserAccount account, SecurityNotice.Type... notices) {
+        save(connection, account, Stream.of(notices).map(type -> new SecurityNotice(type, clock.instant(), false)));
+    }
+
+    void save(Connection connection, UserAccount account, Stream<SecurityNotice> notices) {
         accounts.save(
                 connection,
                 account,
-                Stream.concat(
-                                Stream.of(notices).map(type -> new SecurityNotice(type, clock.instant(), false)),
-                                accounts.findNotices(connection, account.personId()).stream())
+                Stream.concat(notices, accounts.findNotices(connection, account.personId()).stream())
                         .toList());
     }
 

@@ -11,6 +11,7 @@ import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.account.UserAccount.Access;
 import org.chancery.engine.api.account.UserAccount.ApiToken;
+import org.chancery.engine.api.value.TypedText;
 
 /** Validates the input of account commands. Each method throws {@link EngineException.InvalidInput}. */
 final class AccountValidator {
@@ -33,7 +34,19 @@ final class AccountValidator {
                 account.profile().names().values().stream().allMatch(name -> isLine(name, 80)),
                 "name",
                 "user.invalid-name");
+        String postalAddress = account.profile().contacts().postalAddress();
+        require(postalAddress.isEmpty() || isLine(postalAddress, 200), "postalAddress", "user.invalid-postal-address");
         validate(account.access());
+    }
+
+    /** @param address in its {@linkplain UserAccount#normalize stored form} */
+    static void validate(UserAccount.ContactType type, String address) {
+        require(
+                type == UserAccount.ContactType.EMAIL
+                        ? address.matches(AccountService.USERNAME_PATTERN) && address.contains("@")
+                        : TypedText.toMobileNumber(address).isPresent(),
+                "username",
+                "user.invalid-username");
     }
 
     static void validate(Access access) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.chancery.engine.account.AccountRepository.RowState;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
@@ -27,17 +28,21 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.account.SecurityNotice.Type;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.account.UserAccount.Access;
 import org.chancery.engine.api.account.UserAccount.ApiToken;
 import org.chancery.engine.api.account.UserAccount.ChangeRequest;
 import org.chancery.engine.api.account.UserAccount.ChangeType;
+import org.chancery.engine.api.account.UserAccount.ContactDetails;
+import org.chancery.engine.api.account.UserAccount.ContactType;
 import org.chancery.engine.api.account.UserAccount.Credentials;
 import org.chancery.engine.api.account.UserAccount.Invitation;
 import org.chancery.engine.api.account.UserAccount.Profile;
 import org.chancery.engine.api.account.UserAccount.TokenScope;
 import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.module.WriteRateLimiter;
 
 /** Applies the rules for changing accounts, and updates the staff list in the same transaction. */
@@ -138,23 +143,25 @@ public final class DefaultAccountService implements AccountService {
     }
 
     @Override
-    public void register(String email, String name, String passwordHash) {
+    public void register(String address, String name, String passwordHash) {
         registrations.acquire("everyone", 1);
-        UserAccount account = newAccount(email, name, Access.CITIZEN, Credentials.ofPassword(passwordHash));
+        UserAccount created = newAccount(address, name, Access.CITIZEN, Credentials.ofPassword(passwordHash));
+        String phone = TypedText.toMobileNumber(address).orElse("");
+        UserAccount account = created.with(created.profile().with(new ContactDetails("", phone, "")));
         accounts.createKeys(List.of(account.personId()));
         transactions.exclusively(connection -> insert(connection, account, "register"));
     }
 
     @Override
-    public void recover(String email, String passwordHash) {
+    public void recover(String address, String passwordHash) {
         update(
-                personIdOf(email),
+                personIdOf(address),
                 "recover",
                 account -> {
                     permit(account.isRecoverable(), "user.not-recoverable");
-                    boolean mailboxSuffices = account.credentials().totpSecret().isEmpty();
+                    boolean codeSuffices = account.credentials().totpSecret().isEmpty();
                     return withPassword(
-                            mailboxSuffices ? account.with(account.profile().lowered()) : account, passwordHash);
+                            codeSuffices ? account.with(account.profile().lowered()) : account, passwordHash);
                 },
                 PASSWORD_RECOVERED);
     }
@@ -177,6 +184,75 @@ public final class DefaultAccountService implements AccountService {
         return account.with(Credentials.ofPassword(hash)
                         .withTotpSecret(account.credentials().totpSecret()))
                 .withPendingChange(account.pendingChange().filter(request -> request.type() != ChangeType.TOKEN));
+    }
+
+    @Override
+    public void changeName(Actor citizen, String name) {
+        updateOwn(
+                citizen,
+                "change-name",
+                account -> {
+                    Profile old = requireOwnDetails(account).profile();
+                    permit(old.reservedIdentifier().isEmpty(), "user.verified-name");
+                    UserAccount changed = account.with(new Profile(
+                            Map.of("und", name.strip()),
+                            old.assurance(),
+                            "",
+                            old.binding(),
+                            old.providerEmail(),
+                            old.contacts()));
+                    AccountValidator.validate(changed);
+                    return changed;
+                },
+                Type.NAME_CHANGED);
+    }
+
+    @Override
+    public void changeContact(Actor citizen, ContactType type, String typed, boolean signIn) {
+        String address = UserAccount.normalize(typed);
+        transactions.ownChanges.acquire(citizen.personId(), 1);
+        transactions.exclusively(citizen, connection -> {
+            UserAccount account = requireOwnDetails(transactions.get(citizen.personId()));
+            permit(!account.passwordHash().isEmpty(), "user.disabled");
+            boolean becomesUsername = signIn || account.signsInWith(type);
+            if (becomesUsername || !address.isEmpty()) {
+                AccountValidator.validate(type, address);
+            }
+            ContactDetails contacts = account.profile().contacts();
+            if (account.signsInWith(ContactType.EMAIL)) { // it stays a contact if the number becomes the user name
+                contacts = contacts.with(ContactType.EMAIL, account.username());
+            }
+            UserAccount changed = account.with(account.profile().with(contacts.with(type, address)));
+            if (becomesUsername && !address.equals(account.username())) {
+                changed = changed.withUsername(address);
+                requireUnusedName(changed);
+            }
+            String former = account.contact(type).orElse("");
+            transactions.save(
+                    connection,
+                    changed,
+                    Stream.of(new SecurityNotice(Type.CONTACT_CHANGED, clock.instant(), false, former)));
+            transactions.record(connection, "change-contact");
+        });
+    }
+
+    @Override
+    public void changePostalAddress(Actor citizen, String postalAddress) {
+        update(citizen, citizen.personId(), "change-postal-address", account -> {
+            ContactDetails old = requireOwnDetails(account).profile().contacts();
+            UserAccount changed = account.with(
+                    account.profile().with(new ContactDetails(old.email(), old.phone(), postalAddress.strip())));
+            AccountValidator.validate(changed);
+            return changed;
+        });
+    }
+
+    /** Colleagues rely on an employee's name and address, and the user of a lowered account may not be its owner. */
+    private static UserAccount requireOwnDetails(UserAccount account) {
+        permit(account.access().isCitizen(), "user.citizens-only");
+        permit(!account.profile().names().isEmpty(), "person.erased");
+        account.profile().requireNotLowered();
+        return account;
     }
 
     @Override

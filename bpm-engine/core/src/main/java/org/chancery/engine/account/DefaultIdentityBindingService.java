@@ -48,7 +48,8 @@ public record DefaultIdentityBindingService(AccountTransactions transactions) im
                         AssuranceLevel.HIGH,
                         identifier,
                         Optional.of(newBinding(account.profile(), identifier)),
-                        account.profile().providerEmail());
+                        account.profile().providerEmail(),
+                        account.profile().contacts());
                 transactions.save(connection, account.with(proven), Type.IDENTITY_VERIFIED);
                 transactions.record(connection, "verify-identity");
             }
@@ -76,7 +77,8 @@ public record DefaultIdentityBindingService(AccountTransactions transactions) im
         Profile old = account.profile();
         transactions.save(
                 connection,
-                account.with(new Profile(old.names(), AssuranceLevel.LOW, "", Optional.empty(), old.providerEmail())),
+                account.with(new Profile(
+                        old.names(), AssuranceLevel.LOW, "", Optional.empty(), old.providerEmail(), old.contacts())),
                 Type.IDENTITY_REMOVED);
     }
 
@@ -174,7 +176,8 @@ public record DefaultIdentityBindingService(AccountTransactions transactions) im
                 merged.assurance(),
                 merged.verifiedIdentifier(),
                 merged.binding(),
-                claimed.providerEmail());
+                claimed.providerEmail(),
+                old.contacts());
     }
 
     @Override

@@ -3,10 +3,12 @@ package org.chancery.engine.account;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.chancery.engine.account.AccountRepository.UnsentNotices;
 import org.chancery.engine.api.account.IdentityBindingService;
 import org.chancery.engine.api.account.SecurityNotice;
@@ -35,7 +37,12 @@ public final class SecurityNoticeDispatcher implements Runnable {
      */
     private final Map<String, Instant> due = new HashMap<>();
 
+    /** Keeps a channel that is down from repeating the messages of another. By person id. */
+    private final Map<String, Set<Delivery>> delivered = new HashMap<>();
+
     private long sequence;
+
+    private record Delivery(String address, SecurityNotice notice) {}
 
     public SecurityNoticeDispatcher(AccountTransactions transactions, List<NotificationChannel> channels) {
         this.transactions = transactions;
@@ -66,6 +73,7 @@ public final class SecurityNoticeDispatcher implements Runnable {
                     due.put(person, now.plus(RETRY_INTERVAL));
                     if (send(person, now)) {
                         due.remove(person);
+                        delivered.remove(person);
                     }
                 }
             }
@@ -80,17 +88,23 @@ public final class SecurityNoticeDispatcher implements Runnable {
 
     /** @return whether nothing is left to retry */
     private boolean send(String personId, Instant now) {
-        Optional<String> email = transactions.find(personId).flatMap(UserAccount::email);
+        List<String> addresses = transactions.find(personId).stream()
+                .flatMap(account ->
+                        Stream.of(UserAccount.ContactType.values()).flatMap(type -> account.contact(type).stream()))
+                .toList();
         List<SecurityNotice> unsent =
                 transactions.read(connection -> transactions.accounts.findNotices(connection, personId)).stream()
-                        .filter(notice -> email.isPresent()
-                                && !notice.sent()
-                                && notice.at()
-                                        .plus(IdentityBindingService.OBJECTION_PERIOD)
-                                        .isAfter(now))
+                        .filter(notice ->
+                                !(addresses.isEmpty() && notice.formerAddress().isEmpty())
+                                        && !notice.sent()
+                                        && notice.at()
+                                                .plus(IdentityBindingService.OBJECTION_PERIOD)
+                                                .isAfter(now))
                         .toList();
+        Set<Delivery> done = delivered.computeIfAbsent(personId, any -> new HashSet<>());
+        Set<String> failed = new HashSet<>();
         List<SecurityNotice> settled = unsent.reversed().stream()
-                .takeWhile(notice -> isSettled(email.orElseThrow(), notice))
+                .filter(notice -> deliver(notice, addresses, done, failed))
                 .toList();
         if (!settled.isEmpty()) {
             transactions.exclusively(connection -> {
@@ -107,9 +121,30 @@ public final class SecurityNoticeDispatcher implements Runnable {
         return settled.size() == unsent.size();
     }
 
-    private boolean isSettled(String email, SecurityNotice notice) {
+    /**
+     * @param failed the addresses that must wait for the next attempt, so that their notices stay in order
+     * @return whether every address has the notice, or has finally refused it
+     */
+    private boolean deliver(SecurityNotice notice, List<String> addresses, Set<Delivery> done, Set<String> failed) {
+        List<Delivery> all = Stream.concat(addresses.stream(), Stream.of(notice.formerAddress()))
+                .filter(address -> !address.isEmpty())
+                .map(address -> new Delivery(address, notice))
+                .toList();
+        for (Delivery delivery : all) {
+            if (done.contains(delivery)
+                    || !failed.contains(delivery.address()) && isSettled(delivery.address(), notice)) {
+                done.add(delivery);
+            } else {
+                failed.add(delivery.address());
+            }
+        }
+        return done.containsAll(all);
+    }
+
+    private boolean isSettled(String address, SecurityNotice notice) {
         return channels.stream()
-                .map(channel -> channel.sendSecurityNotice(email, notice))
+                .filter(channel -> channel.accepts(address))
+                .map(channel -> channel.sendSecurityNotice(address, notice))
                 .allMatch(outcome -> outcome == Outcome.SENT || outcome == Outcome.REFUSED);
     }
 }

@@ -37,7 +37,7 @@ public record AccountContactSession(LocalShard shard, List<NotificationChannel> 
         return Context.getCommandContext().getSession(AccountContactSession.class);
     }
 
-    /** Returns the account's address for each channel that accepts it, and for which the person has made no choice. */
+    /** Returns the account's e-mail address, or else its mobile number, for each channel that accepts it, and for which the person has made no choice. */
     List<Contact> findDefaults(Connection connection, String person) {
         List<NotificationChannel> open = channels.stream()
                 .filter(channel -> !hasChosen(connection, person, channel.name()))
@@ -53,7 +53,7 @@ public record AccountContactSession(LocalShard shard, List<NotificationChannel> 
                 .service(AccountService.class)
                 .findByPersonId(person)
                 .filter(UserAccount::enabled)
-                .flatMap(UserAccount::email)
+                .flatMap(account -> account.email().or(() -> account.contact(UserAccount.ContactType.PHONE)))
                 .stream()
                 .flatMap(address -> open.stream()
                         .filter(channel -> channel.accepts(address))

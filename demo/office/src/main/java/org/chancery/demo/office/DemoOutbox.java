@@ -62,9 +62,9 @@ final class DemoOutbox {
             }
 
             @Override
-            public Outcome sendSecurityNotice(String email, SecurityNotice notice) {
+            public Outcome sendSecurityNotice(String address, SecurityNotice notice) {
                 return composer.securityNotice(notice, CONSOLE)
-                        .map(message -> add(name, email, notice.at(), message))
+                        .map(message -> add(name, address, notice.at(), message))
                         .orElse(Outcome.REFUSED);
             }
         };

@@ -63,7 +63,7 @@ class ApplicationWizardIT {
     void errorsConcernOnlyTheCurrentStepAndShowAValidExample(String language) {
         Page page = open(language);
         field(page, "companyName").fill("Acme Ltd");
-        field(page, "registeredCapital").fill("100,000");
+        field(page, "registeredCapital").fill("100,00");
         field(page, "registeredCapital").press("Enter");
 
         assertThat(page.locator(".error-summary li")).hasCount(3);
@@ -130,7 +130,8 @@ class ApplicationWizardIT {
     @ValueSource(strings = {"en", "zh-CN"})
     void savedApplicationIsContinuedOnAnotherDeviceAndEndsWhenSent(String language) {
         Page first = open(language);
-        assertThat(field(first, "agentName")).hasValue("陈思远");
+        field(first, "companyName").waitFor();
+        assertThat(field(first, "agentName")).hasCount(0);
         field(first, "companyName").fill("乌鲁木齐沙枣软件有限公司");
         first.locator("#save-draft").click();
         first.locator(".application-drafts").waitFor();
@@ -225,6 +226,79 @@ class ApplicationWizardIT {
         assertThat(page.locator(".notice-problem a")).hasText("Add the file to your case");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh-CN"})
+    void verifiedDetailsAreShownButNotAskedAndAPassportNeedsADateOfBirth(String language) {
+        Page page = openReview(language);
+        assertThat(page.locator(".known-facts dd")).hasText(new String[] {"陈思远", "650102199003074516"});
+        screens.check(page, "apply-known-review", language);
+        change(page, 0);
+        assertThat(page.locator(".known-facts")).isHidden();
+        proceed(page);
+        change(page, 3);
+        assertThat(page.locator(".known-facts")).containsText("650102199003074516");
+        assertThat(field(page, "legalRepBorn")).hasCount(0);
+
+        field(page, "legalRepId").fill("ｕｓａ 123456789");
+        field(page, "legalRepId").press("Tab");
+
+        assertThat(field(page, "legalRepBorn")).isVisible();
+        screens.check(page, "apply-known-passport", language);
+        proceed(page);
+        assertThat(page.locator(".answers")).containsText("USA 123456789");
+    }
+
+    @Test
+    void formOfOnlyVerifiedDetailsHasNoStep() {
+        deploy("known", """
+                {"id": "known-start", "type": "default", "components": [{"type": "group", "id": "g", "label": "You", "components": [
+                  {"type": "textfield", "id": "c-who", "key": "who", "label": "Name", "validate": {"required": true},
+                   "properties": {"fromAccount": "name"}}]}]}""");
+        Page page = open("en");
+        page.navigate("apply/form/known");
+
+        page.locator(".answers .inset").waitFor();
+        assertThat(page.locator(".step-head")).hasText("Step 1 of 1Check your answers");
+        assertThat(storedValues(send(page))).containsExactly("陈思远");
+    }
+
+    @Test
+    void separatorsAndFullWidthDigitsAreAcceptedButNotGuessed() {
+        deploy("typed", """
+                {"id": "typed-start", "type": "default", "components": [
+                  {"type": "number", "id": "c-sum", "key": "sum", "label": "Sum", "decimalDigits": 2},
+                  {"type": "number", "id": "c-area", "key": "area", "label": "Area"},
+                  {"type": "textfield", "id": "c-phone", "key": "phone", "label": "Phone", "validate": {"pattern": "^1[0-9]{10}$"}},
+                  {"type": "textfield", "id": "c-who", "key": "who", "label": "Name"}]}""");
+        Page page = open("en");
+        page.navigate("apply/form/typed");
+        field(page, "sum").pressSequentially("1,50");
+        field(page, "area").fill("１，２００．５");
+        field(page, "who").fill("Ａ 139 0991 2345");
+        field(page, "phone").fill("\u200B+86 １３９ 0991 2345");
+        field(page, "phone").press("Enter");
+
+        assertThat(page.locator(".error-summary li")).hasText(new String[] {"Sum: Enter a number"});
+        assertThat(field(page, "sum")).hasValue("1,50");
+        field(page, "sum").press("End");
+        field(page, "sum").pressSequentially("0,000.25");
+        proceed(page);
+
+        assertThat(storedValues(send(page)))
+                .containsExactlyInAnyOrder("1500000.25", "1200.5", "13909912345", "Ａ 139 0991 2345");
+    }
+
+    private static List<String> storedValues(String number) {
+        return console
+                .bean(Engine.class)
+                .cases()
+                .view(RegistrationCaseFixture.actor(console, "founder"), number)
+                .fields()
+                .stream()
+                .flatMap(field -> field.value().stream())
+                .toList();
+    }
+
     @Test
     void stepThatAConditionHidesIsSkipped() {
         String form = """
@@ -294,7 +368,11 @@ class ApplicationWizardIT {
     }
 
     private static Page openReview() {
-        Page page = open("en");
+        return openReview("en");
+    }
+
+    private static Page openReview(String language) {
+        Page page = open(language);
         page.locator("#fill-example").click();
         return page;
     }
@@ -313,7 +391,7 @@ class ApplicationWizardIT {
     }
 
     private static String send(Page page) {
-        page.locator(".answers section").first().waitFor();
+        page.locator(".answers .inset").waitFor();
         BrowserRetry.until(page, () -> proceed(page), page.locator(".confirmation"));
         return page.locator(".confirmation .case-number").textContent();
     }

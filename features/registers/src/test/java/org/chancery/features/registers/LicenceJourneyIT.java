@@ -72,7 +72,7 @@ class LicenceJourneyIT {
         user.tick(page.getByLabel(scope)).next();
         user.chooseFirst("division").type("address", "示范路88号").next();
         user.type("legalRepName", "陈思远").type("legalRepId", IDENTITY_NUMBER);
-        assertThat(page.locator("input[id*=c-agentId]")).hasValue(IDENTITY_NUMBER);
+        assertThat(page.locator(".known-facts")).containsText(IDENTITY_NUMBER);
         user.type("agentPhone", "13800138000").next();
         user.type("shareholderName", "陈思远")
                 .type("shareholderId", IDENTITY_NUMBER)

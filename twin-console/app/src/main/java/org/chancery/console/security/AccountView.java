@@ -40,6 +40,7 @@ public class AccountView extends AbstractConsoleView {
             PasswordPolicy policy,
             SecondFactorService secondFactor,
             ApiTokenIssuer tokens,
+            ContactVerifier verifier,
             LoginProperties settings,
             ErrorMessages errors,
             DateTimeFormats time) {
@@ -47,7 +48,10 @@ public class AccountView extends AbstractConsoleView {
         addClassNames("wide", "account");
         UserAccount account = accounts.findLocal(CurrentUser.actor().personId())
                 .orElse(CurrentUser.get().account());
-        add(new H1(t("account.title")), details(account), new IdentityPanel(engine, errors, time));
+        Component details = account.access().isCitizen()
+                ? new PersonalDetailsPanel(engine, verifier, reauthenticator, errors)
+                : details(account);
+        add(new H1(t("account.title")), details, new IdentityPanel(engine, errors, time));
         if (FederatedAccounts.isFederated(account) || account.passwordHash().isEmpty()) {
             add(
                     new Section(new H2(t("passkeys.title")), new Paragraph(t("passkeys.at-provider"))),

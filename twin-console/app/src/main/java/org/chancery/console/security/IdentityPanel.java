@@ -1,10 +1,12 @@
 package org.chancery.console.security;
 
+import com.vaadin.flow.component.UI;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.form.AccountPrefill;
 import org.chancery.console.shell.ActionButton;
@@ -72,21 +74,27 @@ final class IdentityPanel extends Div {
         if (profile.verifiedIdentifier().isEmpty()) {
             section.add(new Paragraph(getTranslation(
                     profile.reservedIdentifier().isEmpty() ? "identity.unverified.text" : "identity.lowered.text")));
-            addLink(section, PROOFING_SERVICE, "identity.verify");
+            findLink(engine, PROOFING_SERVICE, "identity.verify").ifPresent(section::add);
         } else {
             facts.addItem(
                     getTranslation("identity.identifier"),
                     profile.verifiedIdentifier().replaceAll(".(?=.{4})", "•"));
         }
-        addLink(section, CHANGE_SERVICE, "identity.change");
+        changeLink(engine).ifPresent(section::add);
         content.add(section);
     }
 
-    private void addLink(Section section, String service, String key) {
-        if (engine.models().services().stream()
-                .anyMatch(offered -> offered.key().equals(service))) {
-            section.add(new Paragraph(PortalPaths.link(PortalPaths.HOME + "/" + service, getTranslation(key))));
-        }
+    /** Returns a link to the service that changes a verified name or number, if the office offers it. */
+    static Optional<Paragraph> changeLink(Engine engine) {
+        return findLink(engine, CHANGE_SERVICE, "identity.change");
+    }
+
+    private static Optional<Paragraph> findLink(Engine engine, String service, String key) {
+        return engine.models().services().stream()
+                .filter(offered -> offered.key().equals(service))
+                .findFirst()
+                .map(offered -> new Paragraph(PortalPaths.link(
+                        PortalPaths.HOME + "/" + service, UI.getCurrent().getTranslation(key))));
     }
 
     private void showNotices(List<SecurityNotice> notices) {

@@ -3,11 +3,16 @@ package org.chancery.console.security;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.ReplicatedAccountStore;
 import org.chancery.console.account.SecondFactorPrompt;
+import org.chancery.console.delivery.MailSender;
+import org.chancery.console.delivery.SmsSender;
 import org.chancery.console.form.AccountPrefill;
+import org.chancery.console.notifications.SmsProperties;
 import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.web.FeatureApi;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.LoginService;
@@ -135,6 +140,19 @@ class LoginConfiguration {
     @Bean
     SecondFactorService secondFactorService(LoginProperties settings, PeerBroadcaster peers, Clock clock) {
         return new SecondFactorService(settings.secondFactorRoles(), peers, clock);
+    }
+
+    @Bean
+    ContactVerifier contactVerifier(
+            Optional<MailSender> mail,
+            Optional<SmsSender> sms,
+            SmsProperties smsSettings,
+            PeerBroadcaster peers,
+            MessageBundles texts,
+            Clock clock,
+            Environment environment) {
+        return new ContactVerifier(
+                mail, sms, smsSettings, peers, texts, clock, environment.acceptsProfiles(Profiles.of("demo")));
     }
 
     @Bean

@@ -4,9 +4,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.engine.api.account.UserAccount;
 
 /**
  * Limits failed login attempts within {@link #WINDOW}, to slow down guessing without letting attackers lock users out:
@@ -137,7 +137,7 @@ public final class LoginThrottle {
     }
 
     private static String normalize(String username) {
-        String name = username.strip().toLowerCase(Locale.ROOT);
+        String name = UserAccount.normalize(username);
         return name.length() > 100 ? name.substring(0, 100) : name;
     }
 }

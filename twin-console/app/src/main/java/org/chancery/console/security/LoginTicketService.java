@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.crypto.AesGcm;
 import org.chancery.ledger.GroupCipher;
@@ -77,7 +78,8 @@ final class LoginTicketService {
         UserAccount account = person.account();
         Instant now = clock.instant();
         String federatedAccount = FederatedAccounts.isFederated(person) ? FederatedAccounts.toJson(account) : "";
-        String stamp = sessionStamp(account) + passkey.map(id -> " " + id).orElse("");
+        String stamp = sessionStamp(account, person.loginMethod())
+                + passkey.map(id -> " " + id).orElse("");
         String secret = HexFormat.of().formatHex(AesGcm.randomBytes(16));
         return announce(
                 new LoginTicket(secret, account.username(), stamp, now, now, person.loginMethod(), federatedAccount));
@@ -152,7 +154,8 @@ final class LoginTicketService {
 
     private Optional<UserAccount> findUnchangedOwner(LoginTicket ticket) {
         return findOwner(ticket)
-                .filter(account -> account.enabled() && sessionStamp(account).equals(ticket.credentialStamp()));
+                .filter(account -> account.enabled()
+                        && sessionStamp(account, ticket.method()).equals(ticket.credentialStamp()));
     }
 
     /** Returns the ticket's account regardless of validity, or empty if it no longer exists or cannot be read. */
@@ -177,7 +180,11 @@ final class LoginTicketService {
         return Sha256.base64Url((demo ? "demo " : "") + account.passwordHash());
     }
 
-    private String sessionStamp(UserAccount account) {
-        return Sha256.base64Url(credentialStamp(account) + " " + account.personId() + " " + account.generation());
+    private String sessionStamp(UserAccount account, AuthMethod method) {
+        // Whoever had the phone of an unverified account must not keep their session once its owner is verified.
+        String identity =
+                method == AuthMethod.SMS_CODE ? " " + account.profile().verifiedSince() : "";
+        return Sha256.base64Url(
+                credentialStamp(account) + " " + account.personId() + " " + account.generation() + identity);
     }
 }

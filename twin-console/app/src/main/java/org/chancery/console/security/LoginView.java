@@ -29,6 +29,7 @@ import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.UnsentInputStorage;
 import org.chancery.console.shell.Widgets;
+import org.chancery.engine.api.account.UserAccount;
 
 /** The login page. */
 @Route(value = "login", layout = PublicLayout.class)
@@ -57,17 +58,24 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
     public enum LoginNotice {
         PASSWORD_SET,
         REGISTERED,
-        ACCOUNT_CLOSED
+        ACCOUNT_CLOSED,
+        USERNAME_CHANGED
     }
 
-    public LoginView(LoginProperties settings, PasskeyService passkeys, List<ConsoleModule> modules) {
+    public LoginView(
+            LoginProperties settings, PasskeyService passkeys, ContactVerifier verifier, List<ConsoleModule> modules) {
         super("login.title");
         this.passkeys = passkeys;
         addClassName("login");
         form.setAction("login");
         form.setForgotPasswordButtonVisible(false);
         form.setI18n(i18n("login.wrong.title", t("login.wrong.text")));
-        add(new H1(t("login.title")), errorArea, form, accountLinks(settings), alternativeMethods(settings.provider()));
+        add(
+                new H1(t("login.title")),
+                errorArea,
+                form,
+                accountLinks(settings),
+                alternativeMethods(settings.provider(), verifier));
         add(new Paragraph(PortalPaths.link(PortalPaths.HOME, t("login.portal"))));
         modules.forEach(module -> module.loginPanels().forEach(panel -> addComponentAtIndex(2, panel)));
     }
@@ -96,9 +104,12 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         errorArea.add(MessageBanner.problem(t("login.trouble"), t("login.trouble." + error)));
     }
 
-    private Div alternativeMethods(LoginProperties.Provider provider) {
+    private Div alternativeMethods(LoginProperties.Provider provider, ContactVerifier verifier) {
         NativeButton passkey = new ActionButton("with-passkey", t("login.passkey"), this::requestPasskey);
         Div methods = Widgets.box("other-ways", new Paragraph(t("login.or")), passkey);
+        if (verifier.availableTypes().contains(UserAccount.ContactType.PHONE)) {
+            methods.add(Widgets.styled(new Anchor("code-login", t("login.code")), "action"));
+        }
         if (provider.isConfigured()) {
             Anchor providerLink =
                     new Anchor(OidcLoginFilter.LOGIN_PATH.substring(1), t("login.provider", provider.name()));
@@ -166,7 +177,7 @@ public class LoginView extends AbstractConsoleView implements BeforeEnterObserve
         LoginI18n texts = LoginI18n.createDefault();
         LoginI18n.Form labels = texts.getForm();
         labels.setTitle("");
-        labels.setUsername(t("users.username"));
+        labels.setUsername(t("login.name"));
         labels.setPassword(t("login.password"));
         labels.setSubmit(t("login.submit"));
         texts.setForm(labels);

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.engine.api.account.LoginService.AuthMethod;
 import org.chancery.engine.api.account.UserAccount;
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.core.Authentication;
@@ -19,7 +20,7 @@ import org.springframework.web.util.WebUtils;
 
 /**
  * Holds back a password login that needs a second factor. The session stays anonymous until {@link SecondFactorView} has
- * verified a code and sent the browser to this filter.
+ * verified a code and sent the browser to this filter. A login from {@link CodeLoginView} also ends here.
  */
 final class SecondFactorLoginFilter extends OncePerRequestFilter {
 
@@ -30,10 +31,31 @@ final class SecondFactorLoginFilter extends OncePerRequestFilter {
     private final SecondFactorService secondFactor;
     private final LoginTicketFilter ticketFilter;
 
-    /** A login whose password was correct. If the account changes meanwhile, the resulting ticket is invalid. */
-    record PendingLogin(UserAccount account, Instant expiresAt, AtomicBoolean verified) {
+    /**
+     * A login whose password or SMS code was correct. If the account changes meanwhile, the resulting ticket is invalid.
+     *
+     * @param verified whether nothing more is needed
+     */
+    record PendingLogin(
+            UserAccount account,
+            AuthMethod method,
+            boolean needsSecondFactor,
+            Instant expiresAt,
+            AtomicBoolean verified) {
 
         private static final String ATTRIBUTE = "chancery-pending-login";
+
+        static PendingLogin of(UserAccount account, AuthMethod method, SecondFactorService secondFactor) {
+            boolean needed = secondFactor.isNeeded(account);
+            return new PendingLogin(
+                    account, method, needed, secondFactor.now().plus(TIMEOUT), new AtomicBoolean(!needed));
+        }
+
+        void store(HttpServletRequest request) {
+            HttpSession session = request.getSession();
+            request.changeSessionId(); // prevents session fixation
+            session.setAttribute(ATTRIBUTE, this);
+        }
 
         static Optional<PendingLogin> find(HttpServletRequest request, Instant now) {
             return Optional.ofNullable((PendingLogin) WebUtils.getSessionAttribute(request, ATTRIBUTE))
@@ -52,9 +74,7 @@ final class SecondFactorLoginFilter extends OncePerRequestFilter {
         }
 
         void redirect(HttpServletRequest request, HttpServletResponse response) throws IOException {
-            HttpSession session = request.getSession();
-            request.changeSessionId(); // prevents session fixation
-            session.setAttribute(PendingLogin.ATTRIBUTE, pending);
+            pending.store(request);
             response.sendRedirect(request.getContextPath() + "/second-factor");
         }
     }
@@ -70,8 +90,7 @@ final class SecondFactorLoginFilter extends OncePerRequestFilter {
             Authentication result = passwords.authenticate(attempt);
             UserAccount account = ((CurrentUser) result.getPrincipal()).account();
             if (secondFactor.isNeeded(account)) {
-                throw new SecondFactorRequiredException(
-                        new PendingLogin(account, secondFactor.now().plus(TIMEOUT), new AtomicBoolean()));
+                throw new SecondFactorRequiredException(PendingLogin.of(account, AuthMethod.PASSWORD, secondFactor));
             }
             return result;
         };
@@ -88,8 +107,10 @@ final class SecondFactorLoginFilter extends OncePerRequestFilter {
         Optional<PendingLogin> login = PendingLogin.find(request, secondFactor.now())
                 .filter(pending -> pending.verified().getAndSet(false));
         if (login.isPresent()) {
+            CurrentUser user =
+                    new CurrentUser(login.get().account(), login.get().method());
             ticketFilter.loginAndRedirect(
-                    new CurrentUser(login.get().account()).confirmSecondFactor(secondFactor.now()),
+                    login.get().needsSecondFactor() ? user.confirmSecondFactor(secondFactor.now()) : user,
                     Optional.empty(),
                     request,
                     response);

@@ -22,6 +22,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.value.TypedText;
 import org.chancery.ledger.Sha256;
 
 /**
@@ -82,7 +83,7 @@ public final class SecondFactorService {
         failures.retryAfter(personId, now).ifPresent(wait -> {
             throw new EngineException.InvalidInput("code", "code.blocked", Map.of("minutes", wait.toMinutes() + 1));
         });
-        byte[] digits = code.replace(" ", "").getBytes(StandardCharsets.UTF_8);
+        byte[] digits = TypedText.toCode(code).getBytes(StandardCharsets.UTF_8);
         for (Instant time : List.of(now, now.minus(TOTP.getTimeStep()))) {
             String use = Sha256.base64Url(
                     secret + " " + time.getEpochSecond() / TOTP.getTimeStep().toSeconds());

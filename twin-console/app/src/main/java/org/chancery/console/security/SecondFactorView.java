@@ -35,7 +35,8 @@ public class SecondFactorView extends AbstractConsoleView {
         super("second-factor.title");
         addClassName("login");
         add(new H1(t("second-factor.title")));
-        Optional<PendingLogin> pending = PendingLogin.find(VaadinServletRequest.getCurrent(), secondFactor.now());
+        Optional<PendingLogin> pending = PendingLogin.find(VaadinServletRequest.getCurrent(), secondFactor.now())
+                .filter(PendingLogin::needsSecondFactor);
         if (pending.isEmpty()) {
             add(new Paragraph(t("second-factor.expired")));
         } else {
@@ -74,8 +75,7 @@ public class SecondFactorView extends AbstractConsoleView {
             try {
                 secondFactor.verify(account.personId(), account.credentials().totpSecret(), code.value());
             } catch (EngineException.InvalidInput wrong) {
-                audit.recordFailure(
-                        LoginService.AuthMethod.PASSWORD, LoginService.Outcome.REFUSED, account.personId(), network);
+                audit.recordFailure(login.method(), LoginService.Outcome.REFUSED, account.personId(), network);
                 throw wrong;
             }
             complete(login);

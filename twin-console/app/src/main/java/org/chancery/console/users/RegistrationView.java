@@ -8,10 +8,11 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouteAlias;
-import com.vaadin.flow.server.VaadinRequest;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import java.util.Optional;
-import org.chancery.console.security.ClientNetwork;
+import org.chancery.console.security.ContactConfirmationPanel;
+import org.chancery.console.security.ContactVerifier;
+import org.chancery.console.security.ContactVerifier.Challenge;
 import org.chancery.console.security.LoginProperties;
 import org.chancery.console.security.LoginView;
 import org.chancery.console.security.PasswordPolicy;
@@ -19,17 +20,15 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.LabelledField;
-import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
-import org.chancery.console.users.EmailVerifier.EmailChallenge;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.node.Engine;
 
 /**
- * Lets a citizen register or recover their password, one question at a time. Both start by confirming the e-mail address,
+ * Lets a citizen register or recover their password, one question at a time. Both start by confirming the e-mail address or mobile number,
  * and only then does the page reveal whether it has an account.
  */
 @Route(value = "register", layout = PublicLayout.class)
@@ -38,7 +37,7 @@ import org.chancery.engine.api.node.Engine;
 public class RegistrationView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private final transient AccountService accounts;
-    private final transient EmailVerifier verifier;
+    private final transient ContactVerifier verifier;
     private final transient PasswordPolicy policy;
     private final transient ErrorMessages errors;
     private final boolean registrationOpen;
@@ -46,7 +45,7 @@ public class RegistrationView extends AbstractConsoleView implements BeforeEnter
 
     public RegistrationView(
             Engine engine,
-            EmailVerifier verifier,
+            ContactVerifier verifier,
             PasswordPolicy policy,
             LoginProperties settings,
             ErrorMessages errors) {
@@ -63,8 +62,8 @@ public class RegistrationView extends AbstractConsoleView implements BeforeEnter
     public void beforeEnter(BeforeEnterEvent event) {
         recovery = event.getLocation().getFirstSegment().equals("recover");
         setPageTitle(title());
-        if (verifier.isAvailable() && (recovery || registrationOpen)) {
-            askForAddress("");
+        if (!verifier.availableTypes().isEmpty() && (recovery || registrationOpen)) {
+            askForAddress();
         } else {
             show(title(), t("register.unavailable"));
         }
@@ -74,35 +73,13 @@ public class RegistrationView extends AbstractConsoleView implements BeforeEnter
         return t(recovery ? "recover.title" : "register.title");
     }
 
-    private void askForAddress(String previous) {
-        SimpleForm form = new SimpleForm(errors);
-        LabelledField email = form.addField(
-                "email",
-                LabelledField.textInput("email", t("email.label"), "")
-                        .with("type", "email")
-                        .with("autocomplete", "email"));
-        email.setValue(previous);
-        show(
-                title(),
-                t(recovery ? "recover.text" : "register.text"),
-                form.focused().onSubmit(t("email.send"), () -> {
-                    String network = ClientNetwork.of(VaadinRequest.getCurrent().getRemoteAddr());
-                    askForCode(email.value(), verifier.send(email.value(), network, getLocale()));
-                }));
+    private void askForAddress() {
+        ContactConfirmationPanel panel = new ContactConfirmationPanel(verifier, errors, verifier.availableTypes(), "");
+        show(title(), t(recovery ? "recover.text" : "register.text"), panel);
+        panel.start(this::askForPassword).focused();
     }
 
-    private void askForCode(String address, EmailChallenge challenge) {
-        SimpleForm form = new SimpleForm(errors);
-        challenge.demoCode().ifPresent(code -> form.add(MessageBanner.note(t("email.demo"), code)));
-        LabelledField code = form.addField("code", LabelledField.code("code", t("email.code"), ""));
-        form.focused().onSubmit(t("form.continue"), () -> {
-            challenge.confirm(code.value());
-            askForPassword(challenge);
-        });
-        show(t("email.check"), t("email.sent", address), form, restartButton(address));
-    }
-
-    private void askForPassword(EmailChallenge challenge) {
+    private void askForPassword(Challenge challenge) {
         String address = challenge.confirmedAddress();
         Optional<UserAccount> existing = accounts.findByUsername(address);
         if (!existing.map(UserAccount::isRecoverable).orElse(registrationOpen)) {
@@ -113,22 +90,27 @@ public class RegistrationView extends AbstractConsoleView implements BeforeEnter
         existing.filter(account -> !account.profile().verifiedIdentifier().isEmpty()
                         && account.credentials().totpSecret().isEmpty())
                 .ifPresent(account -> form.add(Widgets.styled(new Paragraph(t("recover.lowers")), "inset")));
-        LabelledField name =
-                LabelledField.textInput("name", t("users.name"), "").with("autocomplete", "name");
-        if (existing.isEmpty()) {
+        boolean checksName = existing.isPresent() && challenge.type() == UserAccount.ContactType.PHONE;
+        LabelledField name = LabelledField.textInput("name", t("users.name"), checksName ? t("mobile.name.hint") : "")
+                .with("autocomplete", "name");
+        if (existing.isEmpty() || checksName) {
             form.addField("name", name);
         }
         LabelledField password =
                 form.addField("password", LabelledField.newPassword("password", t("password.new"), t("password.hint")));
         form.focused().onSubmit(t(existing.isPresent() ? "password.save" : "register.submit"), () -> {
-            String email = challenge.confirmedAddress();
-            String hash = policy.hash(password.value(), email);
-            if (existing.isPresent()) {
-                accounts.recover(email, hash);
-            } else {
-                accounts.register(email, name.value(), hash);
+            String confirmed = challenge.confirmedAddress();
+            if (checksName) {
+                challenge.requireName(existing.get(), name.value());
             }
-            form.setEnabled(false); // a code sets one password
+            String hash = policy.hash(password.value(), confirmed);
+            if (existing.isPresent()) {
+                accounts.recover(confirmed, hash);
+            } else {
+                accounts.register(confirmed, name.value(), hash);
+            }
+            challenge.consume();
+            form.setEnabled(false);
             LoginView.openWith(
                     existing.isPresent() ? LoginView.LoginNotice.PASSWORD_SET : LoginView.LoginNotice.REGISTERED);
         });
@@ -136,11 +118,7 @@ public class RegistrationView extends AbstractConsoleView implements BeforeEnter
                 t(existing.isPresent() ? "recover.title" : "register.title"),
                 t(existing.isPresent() ? "recover.exists" : "register.new", address),
                 form,
-                restartButton(address));
-    }
-
-    private ActionButton restartButton(String address) {
-        return new ActionButton(t("email.again"), () -> askForAddress(address)).plain();
+                new ActionButton(t("email.again"), this::askForAddress).plain());
     }
 
     private void show(String heading, String text, Component... content) {

@@ -9,18 +9,10 @@ import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
-import org.springframework.core.env.Profiles;
 
-/** Beans for registration and user administration. */
+/** Beans for user administration. */
 @Configuration(proxyBeanMethods = false)
 class UserConfiguration {
-
-    @Bean
-    EmailVerifier emailVerifier(
-            Optional<MailChannel> mail, MessageBundles texts, Clock clock, Environment environment) {
-        return new EmailVerifier(mail, texts, clock, environment.acceptsProfiles(Profiles.of("demo")));
-    }
 
     @Bean
     InvitationService invitationService(

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.notification.NotificationChannel.Envelope;
 import org.chancery.engine.api.notification.NotificationChannel.Outcome;
@@ -78,6 +79,17 @@ class SmsChannelTest {
         Envelope letter = MailChannelTest.letter("zh-CN");
         try (SmsChannel channel = channel(settings)) {
             return channel.send(new Envelope(PHONE, letter.notification(), letter.texts()));
+        }
+    }
+
+    @Test
+    void securityNoticeThatMayHaveGoneOutIsNotRepeated() {
+        SecurityNotice notice = new SecurityNotice(SecurityNotice.Type.CONTACT_CHANGED, Instant.EPOCH, false);
+        try (SmsChannel channel = channel(Map.of())) {
+            status = 500;
+            assertThat(channel.sendSecurityNotice("13909912345", notice)).isEqualTo(Outcome.SENT);
+            status = 503;
+            assertThat(channel.sendSecurityNotice("13909912345", notice)).isEqualTo(Outcome.RETRY_LATER);
         }
     }
 

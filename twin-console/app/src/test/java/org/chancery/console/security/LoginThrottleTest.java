@@ -19,6 +19,12 @@ class LoginThrottleTest {
     private final LoginThrottle throttle = new LoginThrottle(clock);
 
     @Test
+    void spellingsOfAMobileNumberShareOneLimit() {
+        fail("13909912345", "192.0.2.1", LoginThrottle.MAX_PER_PAIR);
+        assertThat(scope("+86 139 0991 2345", "192.0.2.1")).contains(Scope.HERE);
+    }
+
+    @Test
     void guessingFromOneNetworkDoesNotLockOutOthers() {
         fail("tax", "192.0.2.1", LoginThrottle.MAX_PER_PAIR);
         assertThat(scope("TAX ", "192.0.2.1")).contains(Scope.HERE);

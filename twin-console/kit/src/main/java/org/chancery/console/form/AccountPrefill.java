@@ -2,6 +2,7 @@ package org.chancery.console.form;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.MessageBundles;
@@ -34,7 +35,19 @@ public final class AccountPrefill {
                 "identifier",
                 account.profile().verifiedIdentifier(),
                 "email",
-                account.email().orElse(""));
+                account.email().orElse(""),
+                "phone",
+                account.profile().contacts().phone(),
+                "address",
+                account.profile().contacts().postalAddress());
+    }
+
+    /** Returns the name and number for {@link KnownFacts}; empty unless the account is verified. */
+    public static Map<String, String> verifiedValuesOf(UserAccount account) {
+        Map<String, String> values = new HashMap<>(valuesOf(account));
+        values.keySet()
+                .retainAll(account.profile().verifiedIdentifier().isEmpty() ? Set.of() : Set.of(NAME, "identifier"));
+        return values;
     }
 
     /**
@@ -53,7 +66,9 @@ public final class AccountPrefill {
             String value =
                     known.getOrDefault(component.at("/properties/fromAccount").asString(""), "");
             if (!value.isEmpty()) {
-                values.put(component.path("key").asString(""), value);
+                boolean lacksCountry =
+                        component.at("/validate/validationType").asString("").equals("phone") && !value.startsWith("+");
+                values.put(component.path("key").asString(""), lacksCountry ? "+86" + value : value);
             }
             if (component.path("type").asString("").equals("group")) {
                 fill(component, known, values);

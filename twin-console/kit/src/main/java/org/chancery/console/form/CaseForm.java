@@ -73,7 +73,12 @@ public class CaseForm extends Component {
             String idempotencyKey,
             String purpose,
             Set<Integer> emptyRows,
-            boolean hasFiles) {}
+            boolean hasFiles) {
+
+        Submission withValues(Map<String, Object> changed) {
+            return new Submission(changed, problems, idempotencyKey, purpose, emptyRows, hasFiles);
+        }
+    }
 
     /**
      * @param schema the form-js schema
@@ -83,7 +88,8 @@ public class CaseForm extends Component {
     public void show(String schema, Map<String, Object> values, Map<String, String> texts, boolean readOnly) {
         ObjectNode state = JSON.createObjectNode();
         currentSchema = schema;
-        state.set("schema", FormSchemaLocalizer.localize(JSON.readTree(schema), texts));
+        JsonNode localized = FormSchemaLocalizer.localize(JSON.readTree(schema), texts);
+        state.set("schema", FormSchemaLocalizer.addIdentityHint(localized, getTranslation("form.identity-hint")));
         state.set("data", JSON.valueToTree(FormSchemaLocalizer.parseLists(values)));
         ObjectNode messages = state.putObject("texts");
         MESSAGE_KEYS.forEach(key -> messages.put(key, getTranslation("form." + key)));
@@ -147,13 +153,7 @@ public class CaseForm extends Component {
     private static Submission parseSubmission(DomEvent event, JsonNode schema) {
         Submission sent =
                 JSON.readValue(event.getEventData().get("event.detail").asString(), Submission.class);
-        return new Submission(
-                EmptyListNormalizer.normalize(schema, sent.values()),
-                sent.problems(),
-                sent.idempotencyKey(),
-                sent.purpose(),
-                sent.emptyRows(),
-                sent.hasFiles());
+        return sent.withValues(EmptyListNormalizer.normalize(schema, sent.values()));
     }
 
     /** Escapes a JSON Pointer token (RFC 6901 §3). */

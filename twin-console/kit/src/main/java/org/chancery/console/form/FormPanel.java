@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.UnorderedList;
 import com.vaadin.flow.component.page.Page;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,8 @@ public class FormPanel extends Div {
     private final Map<String, String> texts;
     private final transient Consumer<Map<String, Object>> onSubmit;
     private final transient Set<AddressChecker.Address> queriedAddresses = new HashSet<>();
+    private final transient KnownFacts known;
+    private final Div knownFacts = Widgets.box("known-facts");
     private transient FormFileUploader files;
     private transient CaseForm.Submission submission;
     private boolean idempotent;
@@ -49,24 +52,54 @@ public class FormPanel extends Div {
             Map<String, String> texts,
             String button,
             Consumer<Map<String, Object>> onSubmit) {
+        this(errors, new KnownFacts(schema, List.of()), values, texts, button, onSubmit);
+    }
+
+    /** Shows known facts above the form's questions, and submits them with the answers. */
+    public FormPanel(
+            ErrorMessages errors,
+            KnownFacts known,
+            Map<String, Object> values,
+            Map<String, String> texts,
+            String button,
+            Consumer<Map<String, Object>> onSubmit) {
         this.errors = errors;
-        this.schema = JsonMapper.shared().readTree(schema);
+        this.known = known;
+        this.schema = JsonMapper.shared().readTree(known.schema());
         this.texts = Map.copyOf(texts);
         this.onSubmit = onSubmit;
         addClassName("form-panel");
-        form.show(schema, values, texts, false);
+        form.show(known.schema(), withFacts(values), texts, false); // conditions may read them
         form.onSubmit(submitted -> {
-            submission = submitted;
+            boolean tooLong =
+                    submitted.values().isEmpty() && !submitted.problems().isEmpty();
+            submission = tooLong ? submitted : submitted.withValues(withFacts(submitted.values()));
             feedback.removeAll();
-            runAndReport(() -> handle(submitted));
+            runAndReport(() -> handle(submission));
         });
         submitButton = Widgets.styled(new NativeButton(button), "action", "primary");
         submitButton.addClickListener(click -> {
             submitButton.setEnabled(false);
             form.submit("");
         });
-        add(feedback, form, submitButton);
+        add(feedback, knownFacts, form, submitButton);
+        showFacts(fact -> true);
         addAttachListener(attached -> deferBlurUntilClick());
+    }
+
+    private Map<String, Object> withFacts(Map<String, Object> values) {
+        Map<String, Object> all = new LinkedHashMap<>(values);
+        all.putAll(known.values());
+        return all;
+    }
+
+    /** Chooses which of the known facts are shown. */
+    protected final void showFacts(Predicate<KnownFacts.Fact> shown) {
+        knownFacts.removeAll();
+        knownFacts.setVisible(known.facts().stream().anyMatch(shown));
+        if (knownFacts.isVisible()) {
+            knownFacts.add(Widgets.hint(getTranslation("form.known")), known.render(texts, shown));
+        }
     }
 
     /** Delays the field's blur until after the click, since its error line could otherwise move the button. */

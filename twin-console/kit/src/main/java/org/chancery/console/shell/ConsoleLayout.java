@@ -80,6 +80,7 @@ public class ConsoleLayout extends AppLayout {
     private Div userInfo(UserAccount account) {
         Span name = new Span(DisplayNameResolver.name(account, getLocale()).orElse(account.username()));
         name.addClassName("who-name");
+        name.getElement().setAttribute("translate", "no");
         Span role = Widgets.styled(new Span(roleLabel(account)), "who-duty");
         return Widgets.box("who", name, role);
     }

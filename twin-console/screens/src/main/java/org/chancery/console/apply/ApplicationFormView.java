@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseListView;
 import org.chancery.console.form.AccountPrefill;
+import org.chancery.console.form.KnownFacts;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
@@ -98,8 +99,8 @@ public class ApplicationFormView extends AbstractConsoleView
                 .orElseThrow(NotFoundException::new);
         String title = ModelTextCache.localize(service.titles(), getLocale());
         setPageTitle(title);
-        steps = new ApplicationSteps(
-                engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
+        String schema = engine.models().form(service.definitionId(), service.startForm());
+        steps = new ApplicationSteps(KnownFacts.of(schema, submitter.fixedValues()), t("apply.details"));
         Map<String, String> linked = findLinkedEntry(parameters);
         Optional<ApplicationDraftService.Draft> anyDraft = findDraft();
         Optional<ApplicationDraftService.Draft> draft = anyDraft.filter(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.console.form.KnownFacts;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -21,9 +22,18 @@ final class ApplicationSteps {
     private final ObjectNode schema;
     private final List<ObjectNode> steps = new ArrayList<>();
 
-    /** @param defaultTitle the title of a step that is not a group */
-    ApplicationSteps(String form, String defaultTitle) {
-        schema = (ObjectNode) JsonMapper.shared().readTree(form);
+    private final List<KnownFacts.Fact> facts;
+
+    /**
+     * @param form has no steps if it consisted of known facts
+     * @param defaultTitle the title of a step that is not a group
+     */
+    ApplicationSteps(KnownFacts form, String defaultTitle) {
+        facts = form.facts();
+        schema = (ObjectNode) JsonMapper.shared().readTree(form.schema());
+        if (!facts.isEmpty() && schema.path("components").isEmpty()) {
+            return;
+        }
         ArrayNode pending = schema.arrayNode();
         for (JsonNode component : schema.path("components")) {
             if (!isGroup(component)) {
@@ -61,6 +71,11 @@ final class ApplicationSteps {
     /** Returns a form-js schema with one top-level row for each step. */
     String schema() {
         return schema.toString();
+    }
+
+    /** Returns {@link #schema} with the facts that it does not ask for. */
+    KnownFacts form() {
+        return new KnownFacts(schema(), facts);
     }
 
     int count() {

@@ -69,6 +69,11 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen) {
         return isForSelf() ? values : Map.of(AccountPrefill.NAME, values.get(AccountPrefill.NAME));
     }
 
+    /** Returns those of the {@link #accountValues} that a form shows as facts instead of asking for them. */
+    Map<String, String> fixedValues() {
+        return isForSelf() ? AccountPrefill.verifiedValuesOf(account()) : Map.of();
+    }
+
     /** Returns the reminder of whom the form is for, if that is not the user. */
     Optional<Component> banner() {
         UI ui = UI.getCurrent();

@@ -74,7 +74,7 @@ final class ApplicationWizard extends FormPanel {
             Map<String, Object> values,
             Map<String, String> texts,
             Host host) {
-        super(errors, steps.schema(), values, texts, "", host::submit);
+        super(errors, steps.form(), values, texts, "", host::submit);
         this.steps = steps;
         this.host = host;
         this.texts = TaskForm.of(steps.schema(), Map.of(), texts).texts();
@@ -123,6 +123,7 @@ final class ApplicationWizard extends FormPanel {
         back.setVisible(number > 1);
         feedback.removeAll();
         answers.removeAll();
+        showFacts(fact -> isReview() || steps.stepOf(fact.neighbour()) == step);
         form.showOnlyRow(step);
     }
 

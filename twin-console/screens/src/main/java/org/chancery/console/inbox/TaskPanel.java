@@ -7,9 +7,9 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.cases.TaskSummaryPanel;
@@ -17,6 +17,7 @@ import org.chancery.console.documents.StandardActionPanel;
 import org.chancery.console.form.AccountPrefill;
 import org.chancery.console.form.CaseForm;
 import org.chancery.console.form.FormPanel;
+import org.chancery.console.form.KnownFacts;
 import org.chancery.console.form.TaskDraftControl;
 import org.chancery.console.form.TaskForm;
 import org.chancery.console.shell.CaseWording;
@@ -25,6 +26,7 @@ import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.task.UserTaskService;
 
 /** Shows one task: its case in tabs, beside a panel with the editable fields. Only the assignee can fill them in. */
@@ -115,14 +117,15 @@ class TaskPanel extends Div {
             return form;
         }
         TaskDraftControl draft = new TaskDraftControl(context.engine.documents(), context.errors, context.time, detail);
-        Map<String, Object> initial = task.group().isEmpty()
-                ? AccountPrefill.fill(
-                        detail.form(), AccountPrefill.valuesOf(AccountPrefill.currentAccount(context.engine)))
-                : new HashMap<>();
+        Optional<UserAccount> own =
+                task.group().isEmpty() ? Optional.of(AccountPrefill.currentAccount(context.engine)) : Optional.empty();
+        Map<String, Object> initial = AccountPrefill.fill(
+                detail.form(), own.map(AccountPrefill::valuesOf).orElse(Map.of()));
         initial.putAll(draft.initialValues());
         formPanel = new FormPanel(
                 context.errors,
-                detail.form(),
+                KnownFacts.of(
+                        detail.form(), own.map(AccountPrefill::verifiedValuesOf).orElse(Map.of())),
                 initial,
                 texts,
                 getTranslation(staff ? "inbox.task.complete" : "inbox.task.send"),

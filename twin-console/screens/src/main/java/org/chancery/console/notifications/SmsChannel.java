@@ -12,12 +12,15 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 import org.chancery.console.delivery.MessageComposer;
+import org.chancery.console.delivery.SmsSender;
+import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationService.Contact;
 import org.slf4j.Logger;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends notifications by SMS through an HTTP gateway. It follows no redirect and reads no response body. Thread-safe. */
-final class SmsChannel implements NotificationChannel, AutoCloseable {
+final class SmsChannel implements NotificationChannel, SmsSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SmsChannel.class);
 
@@ -73,16 +76,31 @@ final class SmsChannel implements NotificationChannel, AutoCloseable {
 
     @Override
     public Outcome send(Envelope envelope) {
-        return post(envelope.to(), composer.notification(envelope, console).text());
+        return post(
+                envelope.to().address(),
+                composer.notification(envelope, console).text());
     }
 
     @Override
     public Outcome sendCode(Contact to, String code, Instant at) {
-        return post(to, composer.code(to, code).text());
+        return post(to.address(), composer.code(to, code).text());
     }
 
-    private Outcome post(Contact to, String text) {
-        Optional<String> number = composer.toInternational(to.address());
+    @Override
+    public Outcome sendText(String number, Locale locale, String text) {
+        return post(number, composer.sign(text, locale));
+    }
+
+    /** Reports a message that may have gone out as sent, because each repetition would be charged. */
+    @Override
+    public Outcome sendSecurityNotice(String number, SecurityNotice notice) {
+        Outcome outcome = post(
+                number, composer.securityNotice(notice, console).orElseThrow().text());
+        return outcome == Outcome.UNKNOWN ? Outcome.SENT : outcome;
+    }
+
+    private Outcome post(String address, String text) {
+        Optional<String> number = composer.toInternational(address);
         if (number.isEmpty()) { // the country has changed since the number was confirmed
             return Outcome.REFUSED;
         }

@@ -5,11 +5,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.console.delivery.MessageComposer;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.notification.NotificationChannel.Envelope;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.CaseNotification;
 import org.chancery.engine.api.notification.NotificationService.Contact;
+import org.chancery.engine.api.value.TypedText;
 
 /**
  * Writes text messages, which give the office, the headline, the reader's deadline and the link.
@@ -30,8 +33,7 @@ record SmsComposer(NotificationFormatter formatter, int countryCode) implements 
 
     /** Returns a number in the form of E.164. It may be written with spaces and hyphens, and without its country. */
     Optional<String> toInternational(String address) {
-        Matcher number =
-                NATIONAL_NUMBER.matcher(address.replaceAll("[ -]", "").replaceFirst("^(\\+|00)" + countryCode, ""));
+        Matcher number = NATIONAL_NUMBER.matcher(TypedText.toCode(address).replaceFirst("^(\\+|00)" + countryCode, ""));
         return number.matches() ? Optional.of("+" + countryCode + number.group(1)) : Optional.empty();
     }
 
@@ -61,7 +63,18 @@ record SmsComposer(NotificationFormatter formatter, int countryCode) implements 
         return new Message("", sign(formatter.texts().getTranslation("sms.code", locale, code, minutes), locale));
     }
 
-    private String sign(String text, Locale locale) {
+    /** Writes in both languages, because an account has none. */
+    @Override
+    public Optional<Message> securityNotice(SecurityNotice notice, String console) {
+        String key = "security.notice." + notice.type();
+        return Optional.of(new Message(
+                "",
+                sign(formatter.texts().getTranslation(key, MessageBundles.CHINESE), MessageBundles.CHINESE) + "\n"
+                        + formatter.texts().getTranslation(key, Locale.ENGLISH) + "\n"
+                        + MessageComposer.link(console, "account").orElse("")));
+    }
+
+    String sign(String text, Locale locale) {
         String office = formatter.texts().getTranslation("product.name", locale);
         return formatter.texts().getTranslation("sms.signed", locale, office, text);
     }

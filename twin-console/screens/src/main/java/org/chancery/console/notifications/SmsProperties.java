@@ -25,6 +25,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param secretFile file whose first line is the whole value of that header, such as {@code Bearer abc}
  * @param secret the same value, from the environment variable {@code CHANCERY_SMS_SECRET} instead of a file
  * @param countryCode the calling code of the only country to which messages are sent
+ * @param codesPerHour the most codes for registration, sign-in and recovery that the cluster sends in an hour
  * @param console the console's public URL, for links; if empty, {@code chancery.mail.console}
  * @param timeout time limit of a request, at most one minute
  */
@@ -39,6 +40,7 @@ public record SmsProperties(
         @DefaultValue("") String secretFile,
         @DefaultValue("") String secret,
         @DefaultValue("86") int countryCode,
+        @DefaultValue("1000") int codesPerHour,
         @DefaultValue("") String console,
         @DefaultValue("10s") Duration timeout) {
 
@@ -48,6 +50,7 @@ public record SmsProperties(
         fields = Map.copyOf(fields);
         require(url.isEmpty() || isProtected(URI.create(url)), "url must use HTTPS, unless it is on this machine");
         require(secret.isEmpty() || secretFile.isEmpty(), "secret and chancery.sms.secret-file exclude each other");
+        require(codesPerHour > 0, "codes-per-hour must be positive");
         require(countryCode > 0 && countryCode < 1000, "country-code must have one to three digits");
         require(
                 timeout.isPositive() && timeout.compareTo(Duration.ofMinutes(1)) <= 0,

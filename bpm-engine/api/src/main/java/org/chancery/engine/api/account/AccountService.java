@@ -28,8 +28,8 @@ public interface AccountService {
 
     int MAX_TOKEN_DAYS = 366;
 
-    /** Matches a user name in lower case, which may be an e-mail address. */
-    String USERNAME_PATTERN = "[a-z0-9][a-z0-9._+'@-]{0,99}";
+    /** Matches a user name in lower case, which may be an e-mail address or a mobile number. */
+    String USERNAME_PATTERN = "[a-z0-9][a-z0-9._+'@-]{0,99}|\\+\\d{8,15}";
 
     /** The most accounts that one request can create. */
     int MAX_NEW_ACCOUNTS = 500;
@@ -81,18 +81,18 @@ public interface AccountService {
     @Permission(Permission.Check.NODE)
     void bootstrapAdministrator(String username, Invitation invitation);
 
-    /** Creates the account of a citizen who has proved control of the e-mail address. */
+    /** Creates the account of a citizen who has proved control of the e-mail address or mobile number. */
     @Command("accounts.register")
     @Permission(Permission.Check.NODE)
-    void register(String email, String name, String passwordHash);
+    void register(String address, String name, String passwordHash);
 
     /**
      * Sets the password of a citizen who has proved control of the e-mail address. Their authenticator app stays.
-     * Without one, the mailbox alone now opens the account, so its identity is no longer verified.
+     * Without one, the mailbox or phone alone now opens the account, so its identity is no longer verified.
      */
     @Command("accounts.recover")
     @Permission(Permission.Check.NODE)
-    void recover(String email, String passwordHash);
+    void recover(String address, String passwordHash);
 
     /** Uses an invitation link to set the password. */
     @Command("accounts.accept-invitation")
@@ -103,6 +103,32 @@ public interface AccountService {
     @Command("accounts.change-password")
     @Permission(Permission.Check.SELF)
     void changePassword(Actor user, String passwordHash);
+
+    /**
+     * Changes the name of a citizen. The caller has checked their password.
+     *
+     * @throws EngineException.NotPermitted if the account has an identity number, whose name only two clerks can change
+     */
+    @Command("accounts.change-name")
+    @Permission(Permission.Check.SELF)
+    void changeName(Actor citizen, String name);
+
+    /**
+     * Saves a citizen's e-mail address or mobile number, and tells the previous one. The caller has checked their
+     * password, and that they control the new address. A new user name ends their sessions and revokes their tokens.
+     *
+     * @param address empty to remove the present one, unless it is the user name
+     * @param signIn whether it becomes the user name; it always does if it replaces the user name
+     * @throws EngineException.NotPermitted if the profile is {@linkplain UserAccount.Profile#lowered lowered}
+     */
+    @Command("accounts.change-contact")
+    @Permission(Permission.Check.SELF)
+    void changeContact(Actor citizen, UserAccount.ContactType type, String address, boolean signIn);
+
+    /** @param postalAddress empty to remove it */
+    @Command("accounts.change-postal-address")
+    @Permission(Permission.Check.SELF)
+    void changePostalAddress(Actor citizen, String postalAddress);
 
     /** @throws EngineException.AlreadyDone if the user has an authenticator app */
     @Command("accounts.add-authenticator")

@@ -35,7 +35,9 @@ public interface LoginService {
         /** OpenID Connect. */
         PROVIDER,
         /** An API token or HTTP Basic. */
-        PROGRAM
+        PROGRAM,
+        /** A one-time code sent to the mobile number that is the user name. */
+        SMS_CODE
     }
 
     /** The outcome of a sign-in or session event. */

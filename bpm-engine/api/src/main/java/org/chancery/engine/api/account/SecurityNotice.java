@@ -1,14 +1,29 @@
 package org.chancery.engine.api.account;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.util.Objects;
 
 /**
  * Tells a user that something important happened to their account. It is shown in the console, and sent to the
- * account's {@linkplain UserAccount#email confirmed address} whether or not the user has asked for notifications.
+ * account's {@linkplain UserAccount#contact confirmed addresses} whether or not the user has asked for notifications.
  *
  * @param sent whether a channel has accepted or finally refused it
+ * @param formerAddress an address that the change has taken from the account, and that is told too; otherwise empty
  */
-public record SecurityNotice(Type type, Instant at, boolean sent) {
+public record SecurityNotice(
+        Type type,
+        Instant at,
+        boolean sent,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String formerAddress) {
+
+    public SecurityNotice {
+        formerAddress = Objects.requireNonNullElse(formerAddress, "");
+    }
+
+    public SecurityNotice(Type type, Instant at, boolean sent) {
+        this(type, at, sent, "");
+    }
 
     public enum Type {
         IDENTITY_VERIFIED,
@@ -25,7 +40,9 @@ public record SecurityNotice(Type type, Instant at, boolean sent) {
         RESET_REQUESTED,
         SIGN_IN_RESET,
         /** A clerk applied in the user's name. */
-        FILED_AT_COUNTER
+        FILED_AT_COUNTER,
+        NAME_CHANGED,
+        CONTACT_CHANGED
     }
 
     /** Returns whether the account may have had another user since. The newest such notice is never dropped. */

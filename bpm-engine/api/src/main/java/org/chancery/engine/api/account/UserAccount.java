@@ -13,12 +13,13 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.value.TypedText;
 
 /**
  * A person or program that may sign in. It contains secrets, so never send it to a client.
  *
  * @param personId the user's permanent pseudonym in the engine and the ledger
- * @param username the sign-in name in lower case; the e-mail address of a citizen who registered
+ * @param username the sign-in name in lower case; the e-mail address or mobile number of a citizen who registered
  * @param generation increases with each change by an administrator, which ends the user's sessions
  * @param pendingChange a change that waits for a second administrator
  */
@@ -56,12 +57,23 @@ public record UserAccount(
             AssuranceLevel assurance,
             String verifiedIdentifier,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<IdentityBinding> binding,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String providerEmail) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String providerEmail,
+            ContactDetails contacts) {
 
         public Profile {
             names = Map.copyOf(names);
             binding = Objects.requireNonNullElse(binding, Optional.empty());
             providerEmail = Objects.requireNonNullElse(providerEmail, "");
+            contacts = Objects.requireNonNullElse(contacts, ContactDetails.NONE);
+        }
+
+        public Profile(
+                Map<String, String> names,
+                AssuranceLevel assurance,
+                String verifiedIdentifier,
+                Optional<IdentityBinding> binding,
+                String providerEmail) {
+            this(names, assurance, verifiedIdentifier, binding, providerEmail, ContactDetails.NONE);
         }
 
         public Profile(Map<String, String> names, AssuranceLevel assurance, String verifiedIdentifier) {
@@ -90,7 +102,8 @@ public record UserAccount(
 
         /** Returns the profile at the lowest level. Its number stays reserved, so that its owner can prove it again. */
         public Profile lowered() {
-            return new Profile(names, AssuranceLevel.LOW, "", withBinding(same -> same).binding, providerEmail);
+            return new Profile(
+                    names, AssuranceLevel.LOW, "", withBinding(same -> same).binding, providerEmail, contacts);
         }
 
         /** Returns {@link IdentityBinding#verifiedSince}, or the epoch without a binding. */
@@ -114,11 +127,38 @@ public record UserAccount(
                             .map(identifier ->
                                     new IdentityBinding(identifier, Instant.EPOCH, Optional.empty(), Instant.EPOCH)))
                     .map(change);
-            return new Profile(names, assurance, verifiedIdentifier, changed, providerEmail);
+            return new Profile(names, assurance, verifiedIdentifier, changed, providerEmail, contacts);
+        }
+
+        public Profile with(ContactDetails changed) {
+            return new Profile(names, assurance, verifiedIdentifier, binding, providerEmail, changed);
         }
 
         public Optional<PendingMove> pendingMove() {
             return binding.flatMap(IdentityBinding::pendingMove);
+        }
+    }
+
+    /** A way to reach a user, which they confirm with a code. */
+    public enum ContactType {
+        EMAIL,
+        PHONE
+    }
+
+    /**
+     * What a citizen has saved for messages and forms. Each member may be empty. Several accounts may share them.
+     *
+     * @param email confirmed; see {@link UserAccount#email} for the address that applies
+     * @param phone a confirmed mobile number, in the form of {@link TypedText#toMobileNumber}
+     */
+    public record ContactDetails(String email, String phone, String postalAddress) {
+
+        public static final ContactDetails NONE = new ContactDetails("", "", "");
+
+        public ContactDetails with(ContactType type, String address) {
+            return type == ContactType.EMAIL
+                    ? new ContactDetails(address, phone, postalAddress)
+                    : new ContactDetails(email, address, postalAddress);
         }
     }
 
@@ -323,7 +363,8 @@ public record UserAccount(
 
     /** Returns a user name in the form in which it is stored and compared. */
     public static String normalize(String username) {
-        return username.strip().toLowerCase(Locale.ROOT);
+        return TypedText.toMobileNumber(username)
+                .orElseGet(() -> TypedText.fold(username).toLowerCase(Locale.ROOT));
     }
 
     /** Returns the user's identity in the engine. */
@@ -336,9 +377,31 @@ public record UserAccount(
         return enabled && access.isCitizen();
     }
 
-    /** Returns whether the user may choose a new password by proving control of their e-mail address. */
+    /** Returns whether the user may choose a new password by proving control of the address that they sign in with. */
     public boolean isRecoverable() {
-        return isEnabledCitizen() && access.providerSubject().isEmpty();
+        return isEnabledCitizen()
+                && access.providerSubject().isEmpty()
+                && (signsInWith(ContactType.EMAIL) || signsInWith(ContactType.PHONE));
+    }
+
+    /** Returns whether a code sent by SMS may replace the password. It never opens a verified account on its own (I11). */
+    public boolean allowsCodeSignIn() {
+        return isRecoverable()
+                && signsInWith(ContactType.PHONE)
+                && (profile.verifiedIdentifier().isEmpty()
+                        || !credentials.totpSecret().isEmpty());
+    }
+
+    /** Returns whether the user name is the confirmed address of this type. */
+    public boolean signsInWith(ContactType type) {
+        return contact(type).equals(Optional.of(username));
+    }
+
+    /** Returns the confirmed address of this type. */
+    public Optional<String> contact(ContactType type) {
+        return type == ContactType.EMAIL
+                ? email()
+                : Optional.of(profile.contacts().phone()).filter(phone -> !phone.isEmpty());
     }
 
     /**
@@ -350,7 +413,7 @@ public record UserAccount(
 
     /** Returns the confirmed e-mail address, to which security notices go. */
     public Optional<String> email() {
-        return Stream.of(username, profile.providerEmail())
+        return Stream.of(username, profile.contacts().email(), profile.providerEmail())
                 .filter(address -> address.contains("@"))
                 .findFirst();
     }
@@ -370,6 +433,19 @@ public record UserAccount(
 
     public UserAccount with(Profile changed) {
         return new UserAccount(personId, username, changed, access, credentials, enabled, generation, pendingChange);
+    }
+
+    /** Returns the account under another user name: without tokens or sessions, which contain the old one. */
+    public UserAccount withUsername(String changed) {
+        return new UserAccount(
+                personId,
+                changed,
+                profile,
+                access,
+                credentials.withTokens(List.of()),
+                enabled,
+                generation + 1,
+                pendingChange);
     }
 
     public UserAccount with(Access changed) {

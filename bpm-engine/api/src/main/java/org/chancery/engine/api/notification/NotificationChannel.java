@@ -39,8 +39,8 @@ public interface NotificationChannel {
      */
     Outcome sendCode(NotificationService.Contact to, String code, Instant at);
 
-    /** Sends a security notice to an e-mail address, possibly more than once. Other kinds of channel refuse it. */
-    default Outcome sendSecurityNotice(String email, SecurityNotice notice) {
+    /** Sends a security notice, possibly more than once, to an e-mail address or mobile number that it {@link #accepts}. */
+    default Outcome sendSecurityNotice(String address, SecurityNotice notice) {
         return Outcome.REFUSED;
     }
 

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param title whether the value is the case title
  * @param result whether the value is a department's decision, visible to everyone working on the case
  * @param check name of the validator that the value must pass
- * @param fromAccount which value of the user's account fills the field: {@link #NAME}, {@link #IDENTIFIER} or
- *     {@code email}; otherwise empty. If the process needs a verified identity, the first two cannot be changed.
+ * @param fromAccount which value of the user's account fills the field: {@link #NAME}, {@link #IDENTIFIER},
+ *     {@code email}, {@code phone} or {@code address}; otherwise empty. If the process needs a verified identity, the first two cannot be changed.
  * @param consent whether ticking this checkbox gives the user's consent, which nobody can do for them
  * @param lookup the list in which the value must be a key
  * @param options the allowed values of a choice; empty if the schema does not restrict them
