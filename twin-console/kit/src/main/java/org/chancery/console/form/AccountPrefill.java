@@ -3,6 +3,7 @@ package org.chancery.console.form;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.MessageBundles;
@@ -36,12 +37,27 @@ public final class AccountPrefill {
                 "identifier",
                 account.profile().verifiedIdentifier(),
                 "email",
-                account.email().orElse(""));
+                account.email().orElse(""),
+                "phone",
+                account.profile().contacts().phone(),
+                "address",
+                account.profile().contacts().postalAddress());
     }
 
-    /** For a company, the person in a form is the user. For another person it is the principal, whose contacts stay private. */
+    /** Like {@link #valuesOf(UserAccount)}, for a user who may act for a principal. The contacts are the user's. */
     public static Map<String, String> valuesOf(UserAccount user, Optional<Principal> principal) {
         Map<String, String> values = new HashMap<>(valuesOf(user));
+        values.putAll(verifiedValuesOf(user, principal));
+        return values;
+    }
+
+    /**
+     * Returns the names and numbers for {@link KnownFacts}; empty unless the account is verified. The person in a
+     * company's form is the user.
+     */
+    public static Map<String, String> verifiedValuesOf(UserAccount user, Optional<Principal> principal) {
+        Map<String, String> values = new HashMap<>(valuesOf(user));
+        values.keySet().retainAll(user.profile().verifiedIdentifier().isEmpty() ? Set.of() : Set.of(NAME, "identifier"));
         principal.ifPresent(found -> {
             values.put(found.isCompany() ? "companyName" : NAME, found.name(MessageBundles.CHINESE));
             values.put(found.isCompany() ? "companyCode" : "identifier", found.identifier());
@@ -65,7 +81,9 @@ public final class AccountPrefill {
             String value =
                     known.getOrDefault(component.at("/properties/fromAccount").asString(""), "");
             if (!value.isEmpty()) {
-                values.put(component.path("key").asString(""), value);
+                boolean lacksCountry =
+                        component.at("/validate/validationType").asString("").equals("phone") && !value.startsWith("+");
+                values.put(component.path("key").asString(""), lacksCountry ? "+86" + value : value);
             }
             if (component.path("type").asString("").equals("group")) {
                 fill(component, known, values);

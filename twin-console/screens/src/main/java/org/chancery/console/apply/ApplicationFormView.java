@@ -22,6 +22,7 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.cases.CaseListView;
 import org.chancery.console.form.AccountPrefill;
 import org.chancery.console.form.SuggestionProvider;
+import org.chancery.console.form.KnownFacts;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBanner;
@@ -156,8 +157,8 @@ public class ApplicationFormView extends AbstractConsoleView
     }
 
     private void showForm(QueryParameters parameters, Optional<ApplicationDraftService.Draft> anyDraft) {
-        steps = new ApplicationSteps(
-                engine.models().form(service.definitionId(), service.startForm()), t("apply.details"));
+        String schema = engine.models().form(service.definitionId(), service.startForm());
+        steps = new ApplicationSteps(KnownFacts.of(schema, submitter.fixedValues()), t("apply.details"));
         Map<String, String> linked = findLinkedEntry(parameters);
         boolean picks = !submitter.isAtCounter()
                 && parameters.getSingleParameter(TYPED_PARAMETER).isEmpty()

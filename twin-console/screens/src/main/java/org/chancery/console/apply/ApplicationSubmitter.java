@@ -99,6 +99,11 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen, Option
         return !isAtCounter() ? values : Map.of(AccountPrefill.NAME, values.get(AccountPrefill.NAME));
     }
 
+    /** Returns those of the {@link #accountValues} that a form shows as facts instead of asking for them. */
+    Map<String, String> fixedValues() {
+        return isAtCounter() ? Map.of() : AccountPrefill.verifiedValuesOf(account(), principal);
+    }
+
     /** Returns the reminder of whom the form is for, if that is not the user. */
     Optional<Component> banner() {
         UI ui = UI.getCurrent();
