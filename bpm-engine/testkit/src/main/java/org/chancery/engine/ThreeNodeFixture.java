@@ -3,6 +3,7 @@ package org.chancery.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.chancery.engine.fixtures.TestActors.AUDITOR;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -22,11 +24,13 @@ import org.chancery.engine.api.integrity.AuditReport;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineAvailability;
 import org.chancery.engine.h2.H2Directory;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.PortAllocator;
 import org.chancery.ledger.SigningConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.ledger.raft.cluster.ClusterSetup;
+import org.chancery.testkit.TestJvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +102,45 @@ public abstract class ThreeNodeFixture {
 
     public int leader() throws InterruptedException {
         return awaitNodesWith(EngineAvailability.OPEN, 1).getFirst();
+    }
+
+    /**
+     * Moves node 1 to a process of its own, which a test can kill, and makes it the leader.
+     *
+     * @param main runs the node from the directory in its first argument
+     */
+    public Process forkFirstNodeAsLeader(Class<?> main) throws IOException, InterruptedException {
+        nodes.remove(1).stop();
+        List<String> command = TestJvm.command(main);
+        command.add(directory(1).toString());
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        for (int attempt = 0; attempt < 100; attempt++) {
+            Thread.sleep(Duration.ofSeconds(3));
+            if (isFirstNodeLeader()) {
+                return process;
+            }
+            try {
+                members()
+                        .filter(member -> member.leader().equals(Optional.of(member.self())))
+                        .forEach(ClusterMessaging::transferLeadership);
+            } catch (RuntimeException notReady) {
+                // node 1 may still be starting
+            }
+        }
+        process.destroyForcibly();
+        throw new AssertionError("node 1 did not become the leader");
+    }
+
+    public boolean isFirstNodeLeader() {
+        return members().allMatch(member -> member.leader().equals(Optional.of("voter-1")));
+    }
+
+    private Stream<ClusterMessaging> members() {
+        return nodes.values().stream()
+                .map(node -> node.ledgerNode().ledger().messaging().orElseThrow());
     }
 
     public List<Engine> standbys() throws InterruptedException {

@@ -10,12 +10,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.awaitility.Awaitility;
 import org.chancery.audit.conformance.ConformanceChecker;
 import org.chancery.engine.PermitFixture;
 import org.chancery.engine.ThreeNodeFixture;
@@ -25,11 +23,9 @@ import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
-import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.node.LedgerNode;
 import org.chancery.testkit.Suite;
-import org.chancery.testkit.TestJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -65,48 +61,6 @@ class ParcelRaceIT extends ThreeNodeFixture {
         return new Node(ledgerNode, EngineNode.start(engine, ledgerNode.ledger(), ledgerNode.subjectKeys()));
     }
 
-    /** Moves node 1 to a process of its own, and makes it the leader. */
-    private Process forkLeader() throws Exception {
-        Node first = nodes.remove(1);
-        first.engine().close();
-        first.ledgerNode().close();
-        List<String> command = TestJvm.command(FirstNode.class);
-        command.add(directory(1).toString());
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofSeconds(3))
-                .ignoreExceptions()
-                .until(() -> {
-                    boolean done = isFirstNodeLeader();
-                    handOver();
-                    return done;
-                });
-        return process;
-    }
-
-    private void handOver() {
-        for (Node node : nodes.values()) {
-            ClusterMessaging members = node.ledgerNode().ledger().messaging().orElseThrow();
-            if (members.leader().equals(Optional.of(members.self()))) {
-                members.transferLeadership();
-            }
-        }
-    }
-
-    private boolean isFirstNodeLeader() {
-        return nodes.values().stream()
-                .allMatch(node -> node.ledgerNode()
-                        .ledger()
-                        .messaging()
-                        .orElseThrow()
-                        .leader()
-                        .equals(Optional.of("voter-1")));
-    }
-
     /** Even pairs compete to create the parcel, and odd ones to hold it. */
     private static Application apply(Engine engine, int pair, CyclicBarrier together) throws Exception {
         Actor applicant = PermitFixture.newApplicant();
@@ -119,7 +73,7 @@ class ParcelRaceIT extends ThreeNodeFixture {
 
     @Test
     void exactlyOneCaseOfEachPairWins() throws Exception {
-        Process leader = forkLeader();
+        Process leader = forkFirstNodeAsLeader(FirstNode.class);
         List<Engine> survivors = nodes.values().stream().map(Node::engine).toList();
         List<Future<Application>> applications = new ArrayList<>();
         try (ExecutorService clients = Executors.newFixedThreadPool(2 * CONCURRENT_PAIRS)) {
