@@ -9,6 +9,11 @@ import java.util.Map;
  */
 public interface PortalModule {
 
+    /** Returns the pages that the home page offers beside the services. Called for every request. */
+    default List<Link> homeLinks() {
+        return List.of();
+    }
+
     /** Returns the pages on which anyone can verify something. */
     default List<Link> checkLinks() {
         return List.of();

@@ -50,6 +50,11 @@ public interface ConsoleModule {
         return List.of();
     }
 
+    /** Creates the panels that an applicant sees on their start page, above the list of their cases. */
+    default List<Component> applicantPanels() {
+        return List.of();
+    }
+
     /** Creates the panels that a case page shows. */
     default List<CasePanel> casePanels() {
         return List.of();

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.page.HtmlPage;
+import org.chancery.console.page.PortalModule;
 import org.chancery.console.portal.ServiceDirectory.Listing;
 import org.chancery.console.search.TextIndex;
 import org.chancery.console.shell.PortalPaths;
@@ -26,7 +27,7 @@ import org.jsoup.nodes.Element;
  * Writes the home page, the results for the parameter {@code q}, or the services of the audience in the parameter
  * {@code for}. The parameter {@code by=life-event} groups those by life event instead of topic.
  */
-record CataloguePageWriter(ServiceDirectory directory, HtmlPage page) {
+record CataloguePageWriter(ServiceDirectory directory, HtmlPage page, List<PortalModule> modules) {
 
     private static final int MOST_USED = 5;
 
@@ -52,6 +53,7 @@ record CataloguePageWriter(ServiceDirectory directory, HtmlPage page) {
         if (query.isEmpty() || !addResults(query)) {
             addMostUsed();
         }
+        addFeatureLinks();
         page.add(element("div", "audiences")
                 .appendChildren(Stream.of(Audience.PEOPLE, Audience.BUSINESSES)
                         .filter(audience -> !listFor(audience).isEmpty())
@@ -91,6 +93,14 @@ record CataloguePageWriter(ServiceDirectory directory, HtmlPage page) {
             page.add(section(
                     page.t("portal.most-used"), element("ul", "services brief").appendChildren(links)));
         }
+    }
+
+    private void addFeatureLinks() {
+        modules.stream()
+                .flatMap(module -> module.homeLinks().stream())
+                .forEach(link -> page.add(paragraph(
+                                anchor(link.path(), page.t(link.key())).attr("class", "action")))
+                        .add(paragraph(page.t(link.key() + ".summary"))));
     }
 
     private Element topics(Audience audience) {

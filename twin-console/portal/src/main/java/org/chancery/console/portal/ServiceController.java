@@ -34,7 +34,7 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
 
     @GetMapping("/services")
     ResponseEntity<String> services(HttpServletRequest request) {
-        return portal.render(request, page -> new CataloguePageWriter(directory, page).write());
+        return portal.render(request, page -> new CataloguePageWriter(directory, page, enabledModules()).write());
     }
 
     @GetMapping("/services/{key}")
@@ -107,10 +107,14 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
         for (String key : List.of("guide.where", "guide.hours", "guide.contact")) {
             listing.text(key).ifPresent(text -> facts.add(Map.entry(page.t(key), text)));
         }
-        EngineModules.withoutPending(modules.orderedStream().toList())
+        enabledModules()
                 .forEach(module ->
                         facts.addAll(module.guideFacts(listing.service().key(), page)));
         return facts;
+    }
+
+    private List<PortalModule> enabledModules() {
+        return EngineModules.withoutPending(modules.orderedStream().toList());
     }
 
     private static void addList(HtmlPage page, String heading, String tag, List<String> items) {

@@ -21,6 +21,7 @@ import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.CaseStatusTag;
 import org.chancery.console.shell.CaseWording;
+import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.DataTable;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.ErrorMessages;
@@ -34,6 +35,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.NextAction;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 
@@ -61,7 +63,8 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
             ModelTextCache modelTexts,
             DateTimeFormats time,
             ErrorMessages errors,
-            UiChangeBroadcaster live) {
+            UiChangeBroadcaster live,
+            List<ConsoleModule> modules) {
         super(CurrentUser.actor().hasRole(Role.APPLICANT) ? "cases.mine" : "cases.title");
         this.engine = engine;
         this.messages = messages;
@@ -78,6 +81,9 @@ public class CaseListView extends AbstractConsoleView implements BeforeEnterObse
         add(new H1(t(applicant ? "cases.mine" : "cases.title")), bar, new UnavailableShardsBanner(shards, live), list);
         if (applicant) {
             addComponentAtIndex(1, new ApplicationDraftList(engine, time, errors));
+            EngineModules.withoutPending(modules).stream()
+                    .flatMap(module -> module.applicantPanels().stream())
+                    .forEach(panel -> addComponentAtIndex(indexOf(bar), panel));
         }
         live.subscribe(this, this::refresh);
     }
