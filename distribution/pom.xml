@@ -57,6 +57,11 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>appointments</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>monitors</artifactId>
       <version>${project.version}</version>
     </dependency>

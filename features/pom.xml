@@ -32,6 +32,7 @@
     <module>registers/engine</module>
     <module>accounts</module>
     <module>monitors</module>
+    <module>appointments</module>
     <module>access</module>
     <module>exchange</module>
     <module>attestations</module>

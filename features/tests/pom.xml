@@ -66,6 +66,19 @@
     </dependency>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>appointments</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
+      <artifactId>appointments</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>monitors</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
