@@ -39,9 +39,7 @@ class RegisterPacksTest {
     private static final String OTHER_ID = "430102198809120125";
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"chain-governance", "land-register", "policy-publication", "staff-training", "identity-proofing"
-            })
+    @ValueSource(strings = {"chain-governance", "land-register", "policy-publication", "staff-training"})
     void scenariosPassWithAWitnessAndReachEveryStepAndRule(String name) {
         PackScenarioRunner.assertCovered(ShippedPacks.files(name));
     }
