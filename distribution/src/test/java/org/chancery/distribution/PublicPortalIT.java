@@ -1,6 +1,5 @@
 package org.chancery.distribution;
 
-import org.chancery.engine.api.cases.ApplicationDraftService;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +27,7 @@ import org.apache.commons.csv.CSVRecord;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.ApplicationDraftService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterLoadService;
@@ -219,7 +219,8 @@ class PublicPortalIT {
         assertThat(page.getByText("您已暂存本事项的另一份申请")).isVisible();
         screens.check(page, "other-saved", "zh");
         Engine engine = console.bean(Engine.class);
-        Actor founder = engine.accounts().findByUsername("founder").orElseThrow().actor();
+        Actor founder =
+                engine.accounts().findByUsername("founder").orElseThrow().actor();
         engine.service(ApplicationDraftService.class).delete(founder, "tender-bid");
     }
 

@@ -23,6 +23,7 @@ import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.module.CompanyExtension;
 import org.chancery.engine.spi.module.CompanyExtension.Company;
 import org.chancery.engine.spi.module.ModuleContext;
@@ -110,10 +111,14 @@ public final class DefaultMandateService implements MandateService {
     }
 
     private UserAccount requireAgent(Connection connection, String name, String identifier) {
-        return accounts.accounts
-                .findByIdentifier(connection, identifier.strip())
+        return Stream.concat(
+                        Stream.of(identifier.strip()),
+                        Stream.ofNullable(context.config().checks().get(FormField.CITIZEN_ID))
+                                .map(check -> check.normalize(identifier)))
+                .flatMap(number -> accounts.accounts.findByIdentifier(connection, number).stream())
                 .filter(account ->
                         isVerifiedCitizen(account) && account.profile().hasName(name))
+                .findFirst()
                 .orElseThrow(() -> new EngineException.InvalidInput("identifier", "mandate.no-match", Map.of()));
     }
 

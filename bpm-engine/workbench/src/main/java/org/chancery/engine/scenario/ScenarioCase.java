@@ -1,9 +1,5 @@
 package org.chancery.engine.scenario;
 
-import org.chancery.engine.spi.cases.EngineTransaction;
-import org.chancery.engine.spi.cases.CaseEntity;
-import org.chancery.engine.api.account.Principal;
-import org.chancery.engine.api.Actor;
 import java.util.Comparator;
 import java.util.Date;
 import java.util.HashSet;
@@ -15,6 +11,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.cases.CaseService.Step;
 import org.chancery.engine.api.notification.NotificationService;
@@ -25,6 +23,8 @@ import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.scripting.PersonalValueStore;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.chancery.ledger.Ledger;

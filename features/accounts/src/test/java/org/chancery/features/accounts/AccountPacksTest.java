@@ -1,7 +1,5 @@
 package org.chancery.features.accounts;
 
-import org.chancery.engine.api.account.Principal;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,11 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.bundle.FieldValidator;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
@@ -59,6 +60,7 @@ public interface AppointmentService {
      */
     @Permission(value = OBJECT, roles = APPLICANT)
     @Command("appointments.book-for-case")
+    @AllowsAgents
     String bookForCase(Actor actor, @RouteByCase String caseNumber, Instant start);
 
     /**
@@ -81,6 +83,7 @@ public interface AppointmentService {
 
     /** Returns empty unless the case is open, has offered a visit, and the user may open it. */
     @Permission(OBJECT)
+    @AllowsAgents
     Optional<CaseVisit> findForCase(Actor actor, @RouteByCase String caseNumber);
 
     /**

@@ -1,6 +1,5 @@
 package org.chancery.features.registers;
 
-import org.chancery.engine.PermitFixture;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import org.chancery.console.BrowserRetry;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.ScreenChecker;
+import org.chancery.engine.PermitFixture;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.spi.scenario.ScenarioActors;

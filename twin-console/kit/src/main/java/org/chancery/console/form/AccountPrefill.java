@@ -57,7 +57,8 @@ public final class AccountPrefill {
      */
     public static Map<String, String> verifiedValuesOf(UserAccount user, Optional<Principal> principal) {
         Map<String, String> values = new HashMap<>(valuesOf(user));
-        values.keySet().retainAll(user.profile().verifiedIdentifier().isEmpty() ? Set.of() : Set.of(NAME, "identifier"));
+        values.keySet()
+                .retainAll(user.profile().verifiedIdentifier().isEmpty() ? Set.of() : Set.of(NAME, "identifier"));
         principal.ifPresent(found -> {
             values.put(found.isCompany() ? "companyName" : NAME, found.name(MessageBundles.CHINESE));
             values.put(found.isCompany() ? "companyCode" : "identifier", found.identifier());

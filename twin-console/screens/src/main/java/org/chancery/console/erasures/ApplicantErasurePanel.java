@@ -41,7 +41,7 @@ public class ApplicantErasurePanel extends Section {
         Actor actor = CurrentUser.actor();
         body.removeAll();
         boolean applicant = actor.hasRole(Actor.Role.APPLICANT)
- && engine.cases().findPrincipal(actor, number).isEmpty(); // an agent cannot ask for it
+                && engine.cases().findPrincipal(actor, number).isEmpty(); // an agent cannot ask for it
         setVisible(applicant);
         if (!applicant) {
             return;

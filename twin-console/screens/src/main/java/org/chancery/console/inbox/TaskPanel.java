@@ -1,6 +1,5 @@
 package org.chancery.console.inbox;
 
-import org.chancery.engine.api.account.Principal;
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
@@ -27,6 +26,7 @@ import org.chancery.console.shell.TabPanel;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.task.UserTaskService;
 
@@ -121,14 +121,17 @@ class TaskPanel extends Div {
         Optional<UserAccount> own =
                 task.group().isEmpty() ? Optional.of(AccountPrefill.currentAccount(context.engine)) : Optional.empty();
         Optional<Principal> principal =
- own.flatMap(any -> context.engine.cases().findPrincipal(CurrentUser.actor(), task.caseNumber()));
+                own.flatMap(any -> context.engine.cases().findPrincipal(CurrentUser.actor(), task.caseNumber()));
         Map<String, Object> initial = AccountPrefill.fill(
-                detail.form(), own.map(user -> AccountPrefill.valuesOf(user, principal)).orElse(Map.of()));
+                detail.form(),
+                own.map(user -> AccountPrefill.valuesOf(user, principal)).orElse(Map.of()));
         initial.putAll(draft.initialValues());
         formPanel = new FormPanel(
                 context.errors,
                 KnownFacts.of(
-                        detail.form(), own.map(user -> AccountPrefill.verifiedValuesOf(user, principal)).orElse(Map.of())),
+                        detail.form(),
+                        own.map(user -> AccountPrefill.verifiedValuesOf(user, principal))
+                                .orElse(Map.of())),
                 initial,
                 texts,
                 getTranslation(staff ? "inbox.task.complete" : "inbox.task.send"),

@@ -3,6 +3,7 @@ package org.chancery.features.appointments.engine;
 import java.sql.Connection;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.AlreadyDone;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseStore;
@@ -140,7 +142,8 @@ final class DefaultAppointmentService implements AppointmentService {
     }
 
     @Override
-    public void move(Actor actor, String id, Instant start) {
+    public void move(Actor user, String id, Instant start) {
+        Actor actor = resolveActor(user, id);
         transactions.execute(actor, connection -> {
             Booking visit = lockOwn(connection, actor, id);
             Office office = new OfficeRepository(connection).require(visit.office());
@@ -151,11 +154,23 @@ final class DefaultAppointmentService implements AppointmentService {
     }
 
     @Override
-    public void cancel(Actor actor, String id) {
+    public void cancel(Actor user, String id) {
+        Actor actor = resolveActor(user, id);
         transactions.execute(
                 actor,
                 connection ->
                         new VisitRepository(connection).setState(lockOwn(connection, actor, id), State.CANCELLED));
+    }
+
+    /** An agent may change the visit of an open case that their mandate covers. */
+    private Actor resolveActor(Actor user, String id) {
+        return transactions.run(connection -> {
+            VisitRepository visits = new VisitRepository(connection);
+            return visits.find(id)
+                    .flatMap(visits::findOpenCase)
+                    .map(file -> context.runtime().resolveActor(connection, user, file))
+                    .orElse(user);
+        });
     }
 
     private Booking lockOwn(Connection connection, Actor actor, String id) {
@@ -184,12 +199,21 @@ final class DefaultAppointmentService implements AppointmentService {
             Instant now = now();
             Map<String, Office> offices = new HashMap<>();
             return Stream.concat(
-                            visits.findUpcoming(actor.personId(), now).stream(),
-                            visits.findPast(actor.personId(), now, MAX_PAST).stream())
+                            findUpcoming(visits, actor, now), visits.findPast(actor.personId(), now, MAX_PAST).stream())
                     .map(visit -> visit.toVisit(
                             offices.computeIfAbsent(visit.office(), new OfficeRepository(connection)::require), now))
                     .toList();
         });
+    }
+
+    /** Includes the visits of the cases in which the user acts for a principal. */
+    private Stream<Booking> findUpcoming(VisitRepository visits, Actor user, Instant now) {
+        Stream<Booking> represented =
+                context.services().direct().service(MandateService.class).listPrincipals(user).stream()
+                        .flatMap(principal -> visits.findUpcoming(principal.id(), now).stream())
+                        .filter(visit -> resolveActor(user, visit.id()).agent().isPresent());
+        return Stream.concat(visits.findUpcoming(user.personId(), now).stream(), represented)
+                .sorted(Comparator.comparing(Booking::start));
     }
 
     @Override
