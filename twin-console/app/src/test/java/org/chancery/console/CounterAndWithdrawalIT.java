@@ -71,9 +71,10 @@ class CounterAndWithdrawalIT {
         FormJsPage form = new FormJsPage(clerk);
         assertThat(clerk.locator("input[id$='-companyName']")).isEmpty();
         BusinessRegistrationBrowserIT.fillCompany(form, "乌鲁木齐云杉软件有限公司");
-BusinessRegistrationBrowserIT.fillPeople(form, "650102199003074516");
-assertThat(clerk.locator(".wizard")).not().containsText("650102199003074516"); // the clerk must see the card
-BusinessRegistrationBrowserIT.fillRest(form.text("agentId", "650102199003074516").next());
+        BusinessRegistrationBrowserIT.fillPeople(form, "650102199003074516");
+        assertThat(clerk.locator(".wizard")).not().containsText("650102199003074516"); // the clerk must see the card
+        BusinessRegistrationBrowserIT.fillRest(
+                form.text("agentId", "650102199003074516").next());
         form.submitUntil(clerk.locator(".confirmation"));
 
         String number = clerk.locator(".confirmation .case-number").textContent();
