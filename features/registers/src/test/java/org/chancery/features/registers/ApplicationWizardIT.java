@@ -263,17 +263,64 @@ class ApplicationWizardIT {
     }
 
     @Test
+    void applicantsTaskShowsVerifiedDetailsAndSendsThem() {
+        String process = """
+                <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="test"
+                    xmlns:camunda="http://camunda.org/schema/1.0/bpmn">
+                  <process id="agree" name="agree" isExecutable="true">
+                    <startEvent id="start" camunda:formRef="empty" camunda:formRefBinding="deployment"/>
+                    <sequenceFlow id="toTask" sourceRef="start" targetRef="task"/>
+                    <userTask id="task" name="Agree" camunda:assignee="${applicant}" camunda:formRef="agree"
+                        camunda:formRefBinding="deployment"/>
+                    <sequenceFlow id="toEnd" sourceRef="task" targetRef="end"/>
+                    <endEvent id="end"/>
+                  </process>
+                </definitions>""";
+        String form = """
+                {"id": "agree", "type": "default", "components": [
+                  {"type": "textfield", "id": "c-who", "key": "who", "label": "Name", "validate": {"required": true},
+                   "properties": {"fromAccount": "name"}}]}""";
+        Engine engine = console.bean(Engine.class);
+        Actor founder = RegistrationCaseFixture.actor(console, "founder");
+        engine.models()
+                .deploy(
+                        RegisterFixture.ANALYST,
+                        "agree",
+                        Map.of(
+                                "agree.bpmn",
+                                process.getBytes(StandardCharsets.UTF_8),
+                                "empty.form",
+                                "{\"id\": \"empty\", \"type\": \"default\", \"components\": []}"
+                                        .getBytes(StandardCharsets.UTF_8),
+                                "agree.form",
+                                form.getBytes(StandardCharsets.UTF_8)));
+        String number = engine.cases().start(founder, "agree", Map.of(), "agree-once");
+        Page page = console.openAs("founder");
+        page.waitForCondition(() -> !engine.tasks().inbox(founder, number).isEmpty());
+        page.navigate(
+                "inbox?task=" + engine.tasks().inbox(founder, number).getFirst().id());
+
+        assertThat(page.locator(".known-facts dd")).hasText("陈思远");
+        assertThat(field(page, "who")).hasCount(0);
+        page.locator(".form-panel > .primary").click();
+        page.locator(".notice-done").waitFor();
+        assertThat(storedValues(number)).containsExactly("陈思远");
+    }
+
+    @Test
     void separatorsAndFullWidthDigitsAreAcceptedButNotGuessed() {
         deploy("typed", """
                 {"id": "typed-start", "type": "default", "components": [
                   {"type": "number", "id": "c-sum", "key": "sum", "label": "Sum", "decimalDigits": 2},
                   {"type": "number", "id": "c-area", "key": "area", "label": "Area"},
+                  {"type": "textfield", "id": "c-capital", "key": "capital", "label": "Capital", "validate": {"pattern": "^[0-9]+$"}},
                   {"type": "textfield", "id": "c-phone", "key": "phone", "label": "Phone", "validate": {"pattern": "^1[0-9]{10}$"}},
                   {"type": "textfield", "id": "c-who", "key": "who", "label": "Name"}]}""");
         Page page = open("en");
         page.navigate("apply/form/typed");
         field(page, "sum").pressSequentially("1,50");
         field(page, "area").fill("１，２００．５");
+        field(page, "capital").fill("500,000");
         field(page, "who").fill("Ａ 139 0991 2345");
         field(page, "phone").fill("\u200B+86 １３９ 0991 2345");
         field(page, "phone").press("Enter");
@@ -285,7 +332,7 @@ class ApplicationWizardIT {
         proceed(page);
 
         assertThat(storedValues(send(page)))
-                .containsExactlyInAnyOrder("1500000.25", "1200.5", "13909912345", "Ａ 139 0991 2345");
+                .containsExactlyInAnyOrder("1500000.25", "1200.5", "500000", "13909912345", "Ａ 139 0991 2345");
     }
 
     private static List<String> storedValues(String number) {

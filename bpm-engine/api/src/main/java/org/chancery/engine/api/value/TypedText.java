@@ -95,7 +95,8 @@ public final class TypedText {
      * never changes.
      *
      * <p>Groups such as {@code 6222 0212 3456} are joined only if the format refuses a single digit. Otherwise the value
-     * may be an amount, and {@code 1000-2000} is not 10002000.
+     * may be an amount, and {@code 1000-2000} is not 10002000. Separators between thousands stay too, because packs of
+     * release 1.0.0 rely on a pattern to refuse them; the browser removes them beforehand.
      */
     public static Optional<String> resolve(String text, Predicate<String> accepts) {
         return spellings(text, !accepts.test("1")).filter(accepts).findFirst();
@@ -108,13 +109,8 @@ public final class TypedText {
 
     private static Stream<String> spellings(String text, boolean mayJoin) {
         String folded = fold(text);
-        List<String> spellings = new ArrayList<>(List.of(
-                text,
-                trim(text),
-                folded,
-                toNumber(text),
-                folded.toUpperCase(Locale.ROOT),
-                folded.toLowerCase(Locale.ROOT)));
+        List<String> spellings = new ArrayList<>(
+                List.of(text, trim(text), folded, folded.toUpperCase(Locale.ROOT), folded.toLowerCase(Locale.ROOT)));
         String joined = toCode(text);
         if (mayJoin && joined.length() >= MIN_GROUPED_LENGTH) {
             if (GROUPS.matcher(folded).matches()) {
