@@ -9,7 +9,7 @@ import java.util.Map;
  */
 public interface PortalModule {
 
-    /** Returns the pages that the home page offers beside the services. Called for every request. */
+    /** Returns the pages that the home page offers, each in a section of its own. Called for every request. */
     default List<Link> homeLinks() {
         return List.of();
     }

@@ -98,9 +98,8 @@ record CataloguePageWriter(ServiceDirectory directory, HtmlPage page, List<Porta
     private void addFeatureLinks() {
         modules.stream()
                 .flatMap(module -> module.homeLinks().stream())
-                .forEach(link -> page.add(paragraph(
-                                anchor(link.path(), page.t(link.key())).attr("class", "action")))
-                        .add(paragraph(page.t(link.key() + ".summary"))));
+                .forEach(link -> page.add(section(
+                        page.t(link.key()), paragraph(anchor(link.path(), page.t(link.key() + ".summary"))))));
     }
 
     private Element topics(Audience audience) {
