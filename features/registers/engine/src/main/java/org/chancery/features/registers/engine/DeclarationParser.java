@@ -134,7 +134,8 @@ final class DeclarationParser {
     private static RegisterDeclaration.HolderRule holder(JsonNode rule, String key, FormSchema form) {
         rule.propertyNames()
                 .forEach(name -> require(name.matches("field|title|columns|details|companies"), HOLDER_ERROR, name));
-        Optional<FormField> field = form.field(rule.path("field").asString("")).filter(FormField::identifies);
+        Optional<FormField> field = form.field(rule.path("field").asString(""))
+                .filter(found -> found.identifiesPerson() || found.kind() == FormField.Kind.TEXT && !found.personal());
         require(field.isPresent(), HOLDER_ERROR, "field");
         boolean companies = rule.path("companies").booleanValue(false);
         require(
