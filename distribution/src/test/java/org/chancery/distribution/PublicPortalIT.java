@@ -18,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,6 +29,7 @@ import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterLoadService;
 import org.chancery.testkit.Requires;
@@ -56,6 +58,8 @@ class PublicPortalIT {
     private static final int PHONE_HEIGHT = 844;
     private static final String TENDERS = "transparency/notices/tenders";
     private static final String POLICIES = "transparency/notices/policies";
+    private static final String GRANTS = "transparency/notices/fund-notices";
+    private static final String SIGNED_POLICY = "%PDF-signed";
     private static final String ATOM = "http://www.w3.org/2005/Atom";
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
@@ -82,6 +86,60 @@ class PublicPortalIT {
                                 .formatted(i, i == 7 ? "生活垃圾管理办法" : "养犬管理办法", i, "a".repeat(64)))
                         .collect(Collectors.joining(
                                 "", "policyNumber,policyTitle,issuer,documentNumber,address,fileHash\n", "")));
+        publishPolicy();
+        load("industry", "fund-notices", """
+                projectNumber,companyName,projectTitle,grantAmount,objectionsUntil
+                CY-OPEN,Poplar Tools,New lathes,5000000,%s
+                CY-LATE,Poplar Tools,New kiln,800000,2020-01-06
+                """.formatted(future));
+    }
+
+    /** Takes a policy through its service. The case has an earlier draft besides the signed file. */
+    private static void publishPolicy() {
+        Engine engine = console.bean(Engine.class);
+        String number = engine.cases()
+                .start(
+                        new Actor("p-sender", "amr", Set.of(Actor.Role.CLERK, Actor.Role.APPLICANT), Set.of("amr")),
+                        "policy-publication",
+                        Map.of("applicantName", "周示例", "request", "发布供热管理办法"),
+                        "policy");
+        complete(number, "policy", Map.of("requestCheck", "accept"));
+        for (String text : List.of("%PDF-draft", SIGNED_POLICY)) {
+            engine.documents().attach(ScenarioActors.named("policy"), number, "internal.pdf", text.getBytes(UTF_8));
+        }
+        complete(
+                number,
+                "policy",
+                Map.of(
+                        "drafting",
+                        "submit",
+                        "action",
+                        "issue",
+                        "policyNumber",
+                        "ZC-SIGNED",
+                        "policyTitle",
+                        "供热管理办法",
+                        "issuer",
+                        "市政府",
+                        "documentNumber",
+                        "31号",
+                        "effectiveOn",
+                        "2099-01-05",
+                        "address",
+                        "https://policy.example/31"));
+        complete(number, "policy-legal", Map.of("legality", "lawful"));
+        complete(
+                number,
+                "policy-secrecy",
+                Map.of("endangers", false, "thirdParty", "none", "overridden", false, "consultation", "not-needed"));
+        complete(number, "policy-head", Map.of("signature", "sign"));
+    }
+
+    private static void complete(String number, String group, Map<String, Object> values) {
+        Engine engine = console.bean(Engine.class);
+        Actor clerk = ScenarioActors.named(group);
+        engine.tasks()
+                .complete(clerk, engine.tasks().inbox(clerk, number).getFirst().id(), values);
     }
 
     private static void load(String custodian, String register, String csv) throws IOException {
@@ -254,7 +312,56 @@ class PublicPortalIT {
                         .text())
                 .contains("Download the extract");
         assertThat(page(POLICIES).select(".public-notices li")).hasSize(20);
-        assertThat(page(POLICIES + "?page=2").select(".public-notices li")).hasSize(10);
+        assertThat(page(POLICIES + "?page=2").select(".public-notices li")).hasSize(11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void anyoneDownloadsTheSignedPolicyFromItsNotice(String language) {
+        Page page = console.openAnonymous(language, ColorScheme.LIGHT, PHONE_WIDTH, PHONE_HEIGHT);
+        page.navigate(POLICIES + "/notice?key=ZC-SIGNED");
+        assertThat(page.locator(".notice-action a")).containsText("PDF");
+        screens.check(page, "notice-attachment", language);
+
+        HttpResponse<String> file = get(page.locator(".notice-action a").getAttribute("href"));
+
+        assertThat(file.body()).isEqualTo(SIGNED_POLICY);
+        assertThat(file.headers().allValues("Content-Type")).containsExactly("application/pdf");
+        assertThat(file.headers().allValues("X-Content-Type-Options")).containsExactly("nosniff");
+        assertThat(file.headers().allValues("Cache-Control")).containsExactly("no-store");
+        assertThat(file.headers().firstValue("Content-Security-Policy").orElseThrow())
+                .startsWith("default-src 'none'; style-src 'unsafe-inline'");
+        assertThat(file.headers().firstValue("Content-Disposition").orElseThrow())
+                .contains("ZC-SIGNED.pdf");
+    }
+
+    @Test
+    void loadedPolicyAndOtherFieldsHaveNoFile() {
+        assertThat(page(POLICIES + "/notice?key=ZC-7").select("a").eachAttr("href"))
+                .contains("https://policy.example/7")
+                .noneMatch(url -> url.contains("/attachment"));
+        for (String path : List.of(
+                POLICIES + "/attachment?key=ZC-7&field=fileHash",
+                POLICIES + "/attachment?key=ZC-SIGNED&field=address",
+                POLICIES + "/attachment",
+                TENDERS + "/attachment?key=ZB-OPEN&field=documentsAt")) {
+            assertThat(get(path).statusCode()).as(path).isEqualTo(404);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "zh"})
+    void grantNoticeLeadsToAnObjectionUntilItsLastDay(String language) {
+        Document late = page(GRANTS + "/notice?key=CY-LATE");
+        assertThat(late.select(".notice-action")).isEmpty();
+        assertThat(late.text()).contains("Last day for objections", "Monday 6 January 2020");
+
+        Page page = console.openAnonymous(language, ColorScheme.LIGHT, PHONE_WIDTH, PHONE_HEIGHT);
+        page.navigate(GRANTS + "/notice?key=CY-OPEN");
+        screens.check(page, "grant-notice", language);
+        page.locator(".notice-action a").click();
+        page.locator(".personas [value=founder]").click();
+        assertThat(page.locator("input[id*=c-objectedProject]")).hasValue("CY-OPEN");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
@@ -45,6 +46,10 @@ class ShippedPublicationsTest {
                             "e-voting",
                             "policy-publication",
                             "public-tender");
+            assertThat(publications)
+                    .filteredOn(finding -> finding.code().equals("publication.attachments"))
+                    .extracting(Finding::details)
+                    .containsExactly(Map.of("name", "policies", "fields", "fileHash"));
             assertThat(describe(publications, "disclosure.declared"))
                     .containsExactlyInAnyOrder(
                             "public-tender.bpmn: bidCount from tender-tallies",

@@ -15,7 +15,10 @@ class DisclosureArchitectureTest {
                     + "|PersonalFieldStore\\.findReadable|EntryVersion\\.read"
                     + "|PersonalFieldRepository\\.(findByCase|findAllRows|findListEntries|decryptAll)";
 
-    /** These ask the disclosure gate before anyone sees the data, or serve a class that does. */
+    /**
+     * These ask the disclosure gate before anyone sees the data, or serve a class that does. {@code
+     * DocumentContentReader} also serves the attachments of public notices, which a release has declared public.
+     */
     private static final String GATED = """
             BankExchange CaseDataSubjects CaseDocumentStore CaseFieldReader DefaultBookApprovalService
             DefaultIssuedDocumentService

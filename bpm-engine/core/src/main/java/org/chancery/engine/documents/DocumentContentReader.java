@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -19,6 +21,8 @@ import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.module.CaseRuntime;
+import org.chancery.engine.spi.module.CaseRuntime.StoredDocument;
 import org.chancery.engine.spi.module.ServiceTaskContext;
 import org.chancery.engine.spi.module.ServiceTaskContext.Attachment;
 import org.chancery.engine.spi.privacy.JointSubjectKey;
@@ -54,17 +58,44 @@ public record DocumentContentReader(
                         .orElse(row.organisation());
     }
 
+    /** See {@link CaseRuntime#findDocuments}. */
+    public List<StoredDocument> findReadable(Connection connection, String number, int limit) {
+        CaseEntity file = new CaseRepository(connection).findByNumber(number).orElseThrow();
+        Collection<String> parties =
+                new PartyRepository(connection).findJoined(number).values();
+        return DocumentRow.findByCase(connection, number).reversed().stream()
+                .filter(row -> !row.withdrawn())
+                .sorted(Comparator.comparing(row -> row.by().equals(file.applicant()) || parties.contains(row.by())))
+                .flatMap(row -> decryptLabel(number, row).map(label -> Map.entry(row, label)).stream())
+                .limit(limit)
+                .map(found -> toStoredDocument(connection, number, found.getKey(), found.getValue()))
+                .toList();
+    }
+
+    private StoredDocument toStoredDocument(Connection connection, String number, DocumentRow row, byte[] label) {
+        List<UUID> records = findRecordIds(connection, number, row.address());
+        return new StoredDocument(row.id(), row.type(), row.size(), () -> readVerified(number, row, label, records));
+    }
+
     private Optional<Attachment> open(Connection connection, String number, DocumentRow row) {
+        return decryptLabel(number, row)
+                .flatMap(label -> readVerified(number, row, label, findRecordIds(connection, number, row.address()))
+                        .map(content -> new Attachment(
+                                new String(label, SALT_BYTES, label.length - SALT_BYTES, StandardCharsets.UTF_8),
+                                JointSubjectKey.readSubjects(row.encryptedLabel()),
+                                content)));
+    }
+
+    private Optional<byte[]> decryptLabel(String number, DocumentRow row) {
         return JointSubjectKey.decrypt(
-                        keys, CaseDocumentStore.encryptionContext(number, row.id()), row.encryptedLabel())
-                .flatMap(label -> read(number, row.address(), findRecordIds(connection, number, row.address()))
-                        .map(content -> {
-                            CaseDocumentStore.verify(
-                                    row.id(), row.commitment(), Arrays.copyOf(label, SALT_BYTES), content);
-                            String name =
-                                    new String(label, SALT_BYTES, label.length - SALT_BYTES, StandardCharsets.UTF_8);
-                            return new Attachment(name, JointSubjectKey.readSubjects(row.encryptedLabel()), content);
-                        }));
+                keys, CaseDocumentStore.encryptionContext(number, row.id()), row.encryptedLabel());
+    }
+
+    private Optional<byte[]> readVerified(String number, DocumentRow row, byte[] label, List<UUID> records) {
+        Optional<byte[]> content = read(number, row.address(), records);
+        content.ifPresent(
+                bytes -> CaseDocumentStore.verify(row.id(), row.commitment(), Arrays.copyOf(label, SALT_BYTES), bytes));
+        return content;
     }
 
     /**

@@ -13,6 +13,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.authorization.CaseAccessPolicy;
 import org.chancery.engine.authorization.MandatePolicy;
+import org.chancery.engine.documents.DocumentContentReader;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.form.FormSchema;
@@ -128,6 +129,12 @@ record OperatonCaseRuntime(EngineComponents components) implements CaseRuntime {
             int retries = Objects.requireNonNullElse(task.getRetries(), attempts) - 1;
             externalTasks().handleFailure(taskId, worker, reason, Math.max(retries, 0), retryDelay.toMillis());
         }
+    }
+
+    @Override
+    public List<StoredDocument> findDocuments(Connection connection, String caseNumber, int limit) {
+        return new DocumentContentReader(components.keys(), components.ledger(), components.decryptor())
+                .findReadable(connection, caseNumber, limit);
     }
 
     @Override

@@ -77,6 +77,25 @@ public final class ParcelPack {
                         "{\"process\":\"create\"}"));
     }
 
+    /** Returns the open pack with notices. {@code street} is an attachment, and further processes wait after writing. */
+    static ModelFiles withNotices() {
+        return files("open")
+                .with(Map.of(
+                        "parcels.register",
+                        DECLARATION
+                                .formatted("open")
+                                .replace(
+                                        "\"indexes\"",
+                                        "\"notice\":{\"title\":\"number\",\"attachments\":[\"street\"]},\"indexes\""),
+                        "notices.bpmn",
+                        withProcesses(
+                                        process("publish", false, CREATE, "wait"),
+                                        process("annotate", false, UPDATE, "wait"),
+                                        process("replace", false, "updateEntry; entryValues=street", "wait"))
+                                .texts()
+                                .get("parcels.bpmn")));
+    }
+
     /** Returns another pack, whose process {@code visit} has these further properties on its field {@code parcel}. */
     static ModelFiles withLookup(String properties) {
         String form = APPLICATION

@@ -93,6 +93,9 @@ class RegisterDeploymentTest {
             open   | "title":"street","columns":["owner"]
             open   | "title":"street","fields":"area"
             open   | "title":"street","amounts":["street"]
+            open   | "title":"street","attachments":["owner"]
+            open   | "title":"street","attachments":["area"]
+            open   | "title":"street","attachments":["street","number","street","number"]
             open   | "title":"street","actions":[{"service":"elsewhere"}]
             open   | "title":"street","actions":[{"service":"create","until":"area"}]
             open   | "title":"street","actions":[{"service":"create","when":"owner != null"}]

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.chancery.audit.conformance.ConformanceChecker;
@@ -64,6 +65,7 @@ public final class RegisterFixture implements AutoCloseable {
 
     private final Path directory;
     private final ModelFiles pack;
+    private final UnaryOperator<EngineConfig> settings;
 
     /** A case that was started. */
     public record Filed(EngineNode engine, Actor applicant, String number) {
@@ -96,9 +98,22 @@ public final class RegisterFixture implements AutoCloseable {
     }
 
     RegisterFixture(Path directory, ModelFiles pack) {
+        this(directory, pack, UnaryOperator.identity());
+    }
+
+    private RegisterFixture(Path directory, ModelFiles pack, UnaryOperator<EngineConfig> settings) {
+        this.settings = settings;
         this.directory = directory;
         this.pack = pack;
         engine = start("first");
+    }
+
+    /** Runs {@link ParcelPack#withNotices}, and archives a case as soon as it has ended. */
+    public static RegisterFixture withNotices(Path directory) {
+        RegisterFixture node = new RegisterFixture(
+                directory, ParcelPack.withNotices(), config -> config.withArchiveDelay(Duration.ZERO));
+        node.engine.integrity().check(Duration.ofMinutes(1)); // archiving needs the ledger state
+        return node;
     }
 
     static EngineConfig config(String node, Path directory, ModelFiles pack) {
@@ -108,7 +123,8 @@ public final class RegisterFixture implements AutoCloseable {
     }
 
     private EngineNode start(String name) {
-        return (EngineNode) EngineNode.start(config("engine-1", directory.resolve(name), pack), ledger, keys);
+        return (EngineNode)
+                EngineNode.start(settings.apply(config("engine-1", directory.resolve(name), pack)), ledger, keys);
     }
 
     /** Restarts the node with an empty database and no state map. */
@@ -170,7 +186,7 @@ public final class RegisterFixture implements AutoCloseable {
     }
 
     /** Returns the first column of a query's rows. */
-    List<String> query(String sql) {
+    public List<String> query(String sql) {
         return new CommandTransactionRunner(
                         (ProcessEngineConfigurationImpl) engine.processEngine().getProcessEngineConfiguration())
                 .run(connection -> Jdbc.strings(connection, sql));

@@ -56,6 +56,7 @@ class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigu
                         "/ledgers/*/models/*",
                         "/lawfulness/*",
                         "/transparency/*/*/list.csv",
+                        "/transparency/notices/*/attachment",
                         "/api/ledger/lawfulness",
                         "/ledgers/*/receipts/*")
                 .addPathPatterns(apis.stream()

@@ -4,11 +4,14 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseStore;
 import org.chancery.engine.spi.form.FormSchema;
@@ -37,6 +40,14 @@ public interface CaseRuntime {
             String element,
             Map<String, @Nullable Object> variables,
             Map<String, String> properties) {}
+
+    /**
+     * A document of a case, without its name and its author.
+     *
+     * @param size in bytes
+     * @param content reads the bytes from the ledger, without a transaction; empty if they were erased meanwhile
+     */
+    record StoredDocument(String id, DocumentService.Type type, int size, Supplier<Optional<byte[]>> content) {}
 
     /** @throws EngineException.NotPermitted if an operator has suspended the service */
     void requireNotSuspended(String service);
@@ -77,6 +88,12 @@ public interface CaseRuntime {
      * @param attempts how many the task has in total
      */
     void failTask(String taskId, String worker, String reason, int attempts, Duration retryDelay);
+
+    /**
+     * Returns up to {@code limit} documents of a case that are neither withdrawn nor erased: those of staff first, and
+     * then the newest first. The case may be archived. Writes nothing, not even to the access log.
+     */
+    List<StoredDocument> findDocuments(Connection connection, String caseNumber, int limit);
 
     /** Returns whom the user acts as in the case, for a method that cannot use {@link AllowsAgents}. */
     Actor resolveActor(Connection connection, Actor user, CaseEntity caseEntity);

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param fields what a notice's page shows, in this order
  * @param amounts the number fields that are money
  * @param links the text fields that hold an HTTPS address
+ * @param attachments the text fields that hold the SHA-256 of a document that anyone may download
  */
 public record NoticeDesign(
         String title,
@@ -20,6 +21,7 @@ public record NoticeDesign(
         List<String> fields,
         List<String> amounts,
         List<String> links,
+        List<String> attachments,
         List<Action> actions) {
 
     /**

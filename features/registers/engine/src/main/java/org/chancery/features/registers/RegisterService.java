@@ -17,6 +17,7 @@ import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteByCase;
+import org.chancery.engine.api.document.DocumentService;
 
 /**
  * Reads registers (ADR 0060). Only the steps of cases and {@linkplain RegisterLoadService approved loads} write them.
@@ -94,6 +95,19 @@ public interface RegisterService {
     Changes publicChanges(String register, String after);
 
     /**
+     * Describes the file that a version of a public notice names in one of its {@link NoticeDesign#attachments}.
+     *
+     * @return empty if the field is no attachment, the entry is closed, the hash was loaded, or the case that wrote the
+     *     hash has no such document that is neither withdrawn nor erased
+     */
+    @Permission(PUBLIC)
+    Optional<Attachment> findAttachment(String register, String key, int version, String field);
+
+    /** Returns the file that {@link #findAttachment} describes. It is named after the key: its own name is personal. */
+    @Permission(PUBLIC)
+    Optional<DocumentService.Content> readAttachment(String register, String key, int version, String field);
+
+    /**
      * Returns today's values of an entry to another department, as far as the register's access policy allows.
      *
      * @param purpose one that the policy declares for the caller's department
@@ -150,6 +164,9 @@ public interface RegisterService {
      * @param versions newest first; empty if withheld
      */
     record OwnEntry(String register, String custodian, boolean withheld, List<Entry> versions) {}
+
+    /** @param size in bytes */
+    record Attachment(DocumentService.Type type, int size) {}
 
     /** What created a version. */
     enum Change {

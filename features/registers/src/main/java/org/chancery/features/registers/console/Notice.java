@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Entry;
 
@@ -19,6 +20,16 @@ import org.chancery.features.registers.RegisterService.Entry;
  * @param changedAt when a version was last recorded or came into force
  */
 record Notice(Entry entry, Optional<Entry> next, Instant changedAt) {
+
+    /** @throws EngineException.NotFound if the register has never had the key */
+    static Notice get(RegisterService registers, String register, String key, LocalDate today, ZoneId zone) {
+        return Optional.of(key)
+                .filter(RegisterEntryWriter::isKey)
+                .flatMap(any -> registers.history(RegisterService.ANONYMOUS, register, key, Integer.MAX_VALUE).stream()
+                        .findFirst())
+                .map(latest -> of(registers, register, latest, today, zone))
+                .orElseThrow(() -> new EngineException.NotFound("entry", ""));
+    }
 
     /** Reads earlier versions only if the latest one does not apply yet. */
     static Notice of(RegisterService registers, String register, Entry latest, LocalDate today, ZoneId zone) {

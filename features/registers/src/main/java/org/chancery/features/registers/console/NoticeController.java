@@ -25,6 +25,7 @@ import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.page.PublicAddress;
 import org.chancery.console.search.TextIndex;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.web.DocumentResponseWriter;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.RegisterService.Register;
 import org.jsoup.nodes.Element;
@@ -37,6 +38,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Serves the public notices of the open registers that design them. The parameter {@code q} filters a list. */
@@ -110,6 +112,23 @@ final class NoticeController implements PortalModule {
                 request,
                 page -> new NoticePageWriter(formatter(register, page.locale()), page, today())
                         .writeNotice(page.parameter("key")));
+    }
+
+    /** Serves a file of the version that the notice's page shows. */
+    @GetMapping("/{register}/attachment")
+    void attachment(
+            HttpServletResponse response,
+            @PathVariable String register,
+            @RequestParam(defaultValue = "") String key,
+            @RequestParam(defaultValue = "") String field)
+            throws IOException {
+        Notice notice = Notice.get(
+                context.registers(), register, key, today(), context.time().zone());
+        DocumentResponseWriter.write(
+                context.registers()
+                        .readAttachment(register, notice.key(), notice.entry().version(), field)
+                        .orElseThrow(() -> new EngineException.NotFound("document", "")),
+                response);
     }
 
     @GetMapping("/{register}/list.csv")

@@ -7,19 +7,16 @@ import static org.chancery.console.page.HtmlElements.facts;
 import static org.chancery.console.page.HtmlElements.notice;
 import static org.chancery.console.page.HtmlElements.paragraph;
 import static org.chancery.console.page.HtmlElements.searchForm;
-import static org.chancery.features.registers.RegisterService.ANONYMOUS;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.chancery.console.page.HtmlPage;
 import org.chancery.console.page.HtmlTable;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.engine.api.EngineException;
 import org.chancery.features.registers.NoticeDesign;
-import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Entry;
 import org.jsoup.nodes.Element;
 
@@ -93,18 +90,9 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
 
     /** @throws EngineException.NotFound if the register has never had the key */
     void writeNotice(String key) {
-        RegisterService registers = formatter.context().registers();
-        Notice notice = Optional.of(key)
-                .filter(RegisterEntryWriter::isKey)
-                .flatMap(any -> registers.history(ANONYMOUS, registerName(), key, Integer.MAX_VALUE).stream()
-                        .findFirst())
-                .map(latest -> Notice.of(
-                        registers,
-                        registerName(),
-                        latest,
-                        today,
-                        formatter.context().time().zone()))
-                .orElseThrow(() -> new EngineException.NotFound("entry", ""));
+        RegisterContext context = formatter.context();
+        Notice notice = Notice.get(
+                context.registers(), registerName(), key, today, context.time().zone());
         Entry entry = notice.entry();
         page.back(formatter.listUrl(""), formatter.register().title())
                 .heading(formatter.title(entry))
@@ -118,6 +106,7 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
                 .ifPresent(next -> page.add(paragraph(anchor(
                         entryUrl(key, next.validFrom()),
                         formatter.upcoming(notice).orElseThrow()))));
+        formatter.design().attachments().forEach(field -> addAttachment(field, entry));
         page.add(details(entry), paragraph(anchor(entryUrl(key, ""), page.t("public-notices.proof"))));
     }
 
@@ -140,6 +129,23 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
                             .forEach(until -> offer.appendChild(
                                     paragraph(page.t("list.member", until.getKey(), until.getValue()))));
                     page.add(offer);
+                });
+    }
+
+    /** Names the field only if the reader must tell several files apart. */
+    private void addAttachment(String field, Entry entry) {
+        formatter
+                .context()
+                .registers()
+                .findAttachment(registerName(), entry.key(), entry.version(), field)
+                .ifPresent(file -> {
+                    String text =
+                            page.t("public-notices.attachment", file.type().name(), Math.ceilDiv(file.size(), 1024));
+                    if (formatter.design().attachments().size() > 1) {
+                        text = page.t("list.member", formatter.register().label(field), text);
+                    }
+                    String url = formatter.listUrl("/attachment", "key", entry.key(), "field", field);
+                    page.add(element("div", "notice-action", anchor(url, text).attr("class", "action")));
                 });
     }
 

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.document.DocumentService.Content;
 import org.chancery.engine.api.value.CanonicalJson;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.disclosure.DataRequest;
@@ -32,7 +33,8 @@ import org.chancery.features.registers.StateProofService;
 import org.chancery.features.registers.engine.DeclarationRepository.Declared;
 
 /** Answers from this node's database, and proves from its state map. */
-record DefaultRegisterService(ModuleContext context, StateMap map) implements RegisterService {
+record DefaultRegisterService(ModuleContext context, StateMap map, NoticeAttachmentFinder attachments)
+        implements RegisterService {
 
     /** Longer than the interval of the leader's background tasks, which record the roots. */
     private static final Duration ROOT_TIMEOUT = Duration.ofSeconds(12);
@@ -175,6 +177,22 @@ record DefaultRegisterService(ModuleContext context, StateMap map) implements Re
     public Changes publicChanges(String register, String after) {
         context.transactions().run(connection -> requireVisible(connection, ANONYMOUS, register));
         return changes(ANONYMOUS, register, after);
+    }
+
+    @Override
+    public Optional<Attachment> findAttachment(String register, String key, int version, String field) {
+        return attachments
+                .find(register, key, version, field, today())
+                .map(document -> new Attachment(document.type(), document.size()));
+    }
+
+    @Override
+    public Optional<Content> readAttachment(String register, String key, int version, String field) {
+        return attachments
+                .find(register, key, version, field, today())
+                .flatMap(document -> document.content()
+                        .get()
+                        .map(bytes -> new Content(key + "." + document.type().extension(), document.type(), bytes)));
     }
 
     @Override

@@ -18,13 +18,16 @@ record NoticeDesignParser(FormSchema form) {
     static final String ERROR = "declaration.notice";
 
     private static final int MAX_COLUMNS = 5;
+    private static final int MAX_ATTACHMENTS = 3;
 
     /** @throws EngineException.NotPermitted with the name of the first invalid member or field */
     NoticeDesign parse(JsonNode rule) {
-        requireMembers(rule, "title|columns|fields|amounts|links|actions");
+        requireMembers(rule, "title|columns|fields|amounts|links|attachments|actions");
         String title = field(rule, "title", Kind.TEXT::equals);
         List<String> columns = fields(rule, "columns", any -> true);
         require(columns.size() <= MAX_COLUMNS, "columns");
+        List<String> attachments = fields(rule, "attachments", Kind.TEXT::equals);
+        require(attachments.size() <= MAX_ATTACHMENTS, "attachments");
         List<String> shown = rule.has("fields")
                 ? fields(rule, "fields", any -> true)
                 : form.fields().stream()
@@ -37,6 +40,7 @@ record NoticeDesignParser(FormSchema form) {
                 shown,
                 fields(rule, "amounts", Kind.NUMBER::equals),
                 fields(rule, "links", Kind.TEXT::equals),
+                attachments,
                 items(rule, "actions").stream().map(this::parseAction).toList());
     }
 

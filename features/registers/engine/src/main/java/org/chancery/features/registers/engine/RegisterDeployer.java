@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
@@ -23,6 +22,7 @@ import org.chancery.engine.spi.model.DeploymentExtension.Pack;
 import org.chancery.engine.spi.model.DeploymentExtension.Task;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.features.registers.HoldingService;
+import org.chancery.features.registers.NoticeDesign;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.engine.DeclarationRepository.Declared;
 
@@ -147,7 +147,7 @@ final class RegisterDeployer {
                 .toList();
     }
 
-    /** Lists the open registers that the pack declares or writes, with the fields that records publish. */
+    /** Lists the open registers that the pack declares or writes, with the fields and files that they publish. */
     List<Finding> findPublications() {
         Stream<String> written = pack.tasks().stream()
                 .flatMap(task -> task.template() instanceof RegisterTask step && step.writes()
@@ -158,19 +158,29 @@ final class RegisterDeployer {
                 .flatMap(name -> find(name).stream())
                 .map(Declared::declaration)
                 .filter(RegisterDeclaration::open)
-                .map(register -> new Finding(
-                        register.name() + RegisterDeclaration.SUFFIX,
-                        "",
-                        "publication.register",
-                        Map.of(
-                                "name",
-                                register.name(),
-                                "fields",
+                .flatMap(register -> Stream.concat(
+                        describePublication(
+                                register,
+                                "publication.register",
                                 register.fields().stream()
                                         .filter(field -> !field.personal())
                                         .map(FormField::key)
-                                        .collect(Collectors.joining(", ")))))
+                                        .toList()),
+                        describePublication(
+                                register,
+                                "publication.attachments",
+                                register.notice().map(NoticeDesign::attachments).orElse(List.of()))))
                 .toList();
+    }
+
+    private static Stream<Finding> describePublication(RegisterDeclaration register, String code, List<String> fields) {
+        return fields.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Finding(
+                        register.name() + RegisterDeclaration.SUFFIX,
+                        "",
+                        code,
+                        Map.of("name", register.name(), "fields", String.join(", ", fields))));
     }
 
     /** Finds a register as it will be after this deployment. */

@@ -60,7 +60,7 @@ public final class RegistersModule
                 c.transactions(),
                 c.clock());
         DefaultRegisterLoadService loads = new DefaultRegisterLoadService(c);
-        c.services().register(RegisterService.class, new DefaultRegisterService(c, map));
+        c.services().register(RegisterService.class, new DefaultRegisterService(c, map, new NoticeAttachmentFinder(c)));
         c.services()
                 .register(
                         StateProofService.class,
