@@ -118,11 +118,11 @@ class PublicPortalIT {
                         "policyNumber",
                         "ZC-SIGNED",
                         "policyTitle",
-                        "供热管理办法",
+                        "Heating rules",
                         "issuer",
-                        "市政府",
+                        "City Hall",
                         "documentNumber",
-                        "31号",
+                        "No 31",
                         "effectiveOn",
                         "2099-01-05",
                         "address",
@@ -361,6 +361,7 @@ class PublicPortalIT {
         screens.check(page, "grant-notice", language);
         page.locator(".notice-action a").click();
         page.locator(".personas [value=founder]").click();
+        page.locator(".applicant-choices a").first().click();
         assertThat(page.locator("input[id*=c-objectedProject]")).hasValue("CY-OPEN");
     }
 
