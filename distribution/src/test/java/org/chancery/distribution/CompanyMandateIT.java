@@ -266,6 +266,36 @@ class CompanyMandateIT {
         register(code, "430102198809120125");
     }
 
+    @Test
+    void lastRepresentativeOfAClosedCompanyContinuesItsCasesButStartsNone() {
+        String code = "91440300MA5EX0332F";
+        String company = Principal.companyId(code);
+        Actor owner = newCitizen("owner", "310101198506150219");
+        register(code, "310101198506150219");
+        Map<String, Object> form = new HashMap<>(application());
+        form.putAll(Map.of("creditCode", code, "companyName", "Second Company"));
+        String number = engine.cases().startForPrincipal(owner, company, GRANT, form, key());
+
+        String revocation = engine.cases()
+                .start(
+                        user("buyer"),
+                        "business-licence-revocation",
+                        Map.of("creditCode", code, "report", "Fraud"),
+                        key());
+        for (Actor clerk : List.of(user("registrar"), user("registrar2"))) {
+            assertThat(holdings("owner")).contains(code);
+            engine.tasks()
+                    .complete(
+                            clerk,
+                            engine.tasks().inbox(clerk, revocation).getFirst().id(),
+                            Map.of("measure", "revoke", "ground", "Proven"));
+        }
+
+        assertThat(holdings("owner")).doesNotContain(code);
+        assertRefused("mandate.missing", () -> engine.cases().startForPrincipal(owner, company, GRANT, form, key()));
+        engine.cases().withdraw(owner, number);
+    }
+
     /** Calls each method that takes a user and a case or task, and returns what it answers. */
     private static Map<String, String> callEverything(Actor caller, String number, String task) throws Exception {
         Map<String, String> answers = new TreeMap<>();

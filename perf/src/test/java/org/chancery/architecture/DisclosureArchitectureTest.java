@@ -30,7 +30,7 @@ class DisclosureArchitectureTest {
     /** These use the data within the engine, or show it only to the person who entered it or whom it is about. */
     private static final String INTERNAL = """
             CaseOpener ContactRepository DataSubjectResolver DefaultApplicationDraftService EntryFactory EntryRequests
-            AnswerCorrector DocumentChecklistReader ExpressionScope OriginalAnswers
+            AnswerCorrector HolderIndex DocumentChecklistReader ExpressionScope OriginalAnswers
             InboxPreferenceStore MoneyStepExecutor PersonalDataBlindIndex PersonalFieldCipher PersonalFieldRepository
             PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RegisterReader
             RowPlanner ScenarioCase ExecutionTaskContext SubjectResolver

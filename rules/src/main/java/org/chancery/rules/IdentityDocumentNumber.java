@@ -44,10 +44,10 @@ public final class IdentityDocumentNumber {
 
     private IdentityDocumentNumber() {}
 
-    /** Residents of Hong Kong, Macao and Taiwan use their permits. Kosovo's code is ICAO's own. */
+    /** Chinese citizens use their identity card or permit, so that they have one number. Kosovo's code is ICAO's own. */
     private static Set<String> states() {
         Set<String> codes = new HashSet<>(Locale.getISOCountries(Locale.IsoCountryCode.PART1_ALPHA3));
-        codes.removeAll(Set.of("HKG", "MAC", "TWN"));
+        codes.removeAll(Set.of("CHN", "HKG", "MAC", "TWN"));
         codes.add("RKS");
         return Set.copyOf(codes);
     }

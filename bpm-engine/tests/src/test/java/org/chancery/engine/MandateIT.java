@@ -63,7 +63,8 @@ class MandateIT {
     @Test
     void caseBelongsToThePrincipalAndRecordsBothPeople() {
         grant(mother, son, "asks");
-        String number = apply(son, mother, "asks");
+        String number = cases.startForPrincipal(son, mother.personId(), "asks", FORM, "key");
+        cases.startForPrincipal(son, mother.personId(), "asks", FORM, "key"); // a retry adds no case and no notice
         office.complete(CLERK, number);
         office.complete(son, number);
 
@@ -170,9 +171,11 @@ class MandateIT {
         Actor clerk = new Actor("p-" + UUID.randomUUID(), "amr", CLERK.roles(), CLERK.groups());
         UserAccount work = UserAccount.of(clerk, "clerk" + clerk.personId(), Map.of("en", NAME), "hash");
         office.engine.accounts().provision(List.of(work.with(work.access().withEmployeeIdentifier(son.personId()))));
-        grant(mother, son, "asks");
+        String mandate = grant(mother, son, "asks");
         String number = office.apply(mother, "asks");
 
+        assertRejected("task.own-case", () -> office.complete(clerk, number));
+        mandates.end(son, mandate);
         assertRejected("task.own-case", () -> office.complete(clerk, number));
     }
 

@@ -3,6 +3,7 @@ package org.chancery.engine.account;
 import static org.chancery.engine.account.AccountTransactions.permit;
 
 import java.sql.Connection;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ import org.chancery.engine.api.account.UserAccount.Profile;
 
 /** Binds identity numbers to accounts. */
 public record DefaultIdentityBindingService(AccountTransactions transactions) implements IdentityBindingService {
+
+    /** Keeps repeated calls from costing messages, and from pushing other notices out of the list. */
+    private static final Duration NOTICE_INTERVAL = Duration.ofHours(1);
 
     @Override
     public boolean bind(String personId, String name, String identifier, String caseNumber) {
@@ -254,6 +258,12 @@ public record DefaultIdentityBindingService(AccountTransactions transactions) im
     @Override
     public void addNotice(String personId, Type type) {
         transactions.exclusively(connection -> {
+            Instant recent = now().minus(NOTICE_INTERVAL);
+            if (transactions.accounts.findNotices(connection, personId).stream()
+                    .anyMatch(earlier ->
+                            earlier.type() == type && earlier.at().isAfter(recent) && type.isCausedByOthers())) {
+                return;
+            }
             transactions.save(connection, transactions.get(personId), type);
             transactions.record(connection, "notice");
         });

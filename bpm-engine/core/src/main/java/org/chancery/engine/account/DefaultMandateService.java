@@ -4,6 +4,7 @@ import static org.chancery.engine.account.AccountTransactions.permit;
 import static org.chancery.engine.account.AccountValidator.require;
 
 import java.sql.Connection;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.account.MandateRepository.Side;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.IdentityBindingService;
 import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.SecurityNotice;
@@ -69,7 +71,8 @@ public final class DefaultMandateService implements MandateService {
                                     State.ACTIVE));
                             accounts.save(
                                     connection, accounts.get(grantor.personId()), SecurityNotice.Type.MANDATE_GRANTED);
-                            accounts.save(connection, agent, SecurityNotice.Type.MANDATE_RECEIVED);
+                            main().service(IdentityBindingService.class)
+                                    .addNotice(agent.personId(), SecurityNotice.Type.MANDATE_RECEIVED);
                             accounts.record(connection, "grant-mandate");
                         }));
     }
@@ -157,7 +160,7 @@ public final class DefaultMandateService implements MandateService {
 
     private Stream<Mandate> findOpen(Side side, String id) {
         return accounts.read(connection -> mandates(connection).findOpen(side, id)).stream()
-                .filter(mandate -> withLapse(mandate).isOpen());
+                .filter(mandate -> withLapse(mandate).state() != State.LAPSED);
     }
 
     /** Whoever verifies an account again may not be the person who gave or got the mandate. */
@@ -206,12 +209,23 @@ public final class DefaultMandateService implements MandateService {
         if (services.isEmpty() && !representative) {
             return Optional.empty();
         }
-        return company.map(found ->
-                        new Principal(principalId, Map.of("und", found.name()), found.code(), representative, services))
+        return company.map(found -> new Principal(
+                        principalId,
+                        Map.of("und", found.name()),
+                        found.code(),
+                        representative,
+                        services,
+                        found.closed()))
                 .or(() -> findVerified(principalId)
                         .map(UserAccount::profile)
                         .map(profile -> new Principal(
-                                principalId, profile.names(), profile.verifiedIdentifier(), false, services)));
+                                principalId, profile.names(), profile.verifiedIdentifier(), false, services, false)));
+    }
+
+    @Override
+    public boolean hadMandateSince(String personId, String principalId, Instant since) {
+        return accounts.read(connection ->
+                mandates(connection).existsSince(personId, principalId, since, LocalDate.ofInstant(since, zone)));
     }
 
     @Override
@@ -233,7 +247,7 @@ public final class DefaultMandateService implements MandateService {
         return personId.equals(principalId)
                 ? findVerified(personId).isPresent()
                 : findCompany(principalId)
-                        .filter(company -> represents(personId, company))
+                        .filter(company -> !company.closed() && represents(personId, company))
                         .isPresent();
     }
 

@@ -55,6 +55,16 @@ record MandateRepository(Connection connection, LocalDate today) {
         return query(side + "_ = ? and " + OPEN + " order by GRANTED_AT_ desc", id, today.toEpochDay());
     }
 
+    boolean existsSince(String agent, String principal, Instant since, LocalDate day) {
+        return !query(
+                        "AGENT_ = ? and PRINCIPAL_ = ? and UNTIL_ >= ? and (ENDED_AT_ is null or ENDED_AT_ >= ?) limit 1",
+                        agent,
+                        principal,
+                        day.toEpochDay(),
+                        since)
+                .isEmpty();
+    }
+
     /** Returns the latest mandates that have ended or expired. */
     List<Mandate> findClosed(Side side, String id) {
         return query(

@@ -24,6 +24,7 @@ import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.cases.CaseService.Step;
 import org.chancery.engine.api.sla.BusinessCalendar;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.AppealRepository.Link;
@@ -64,7 +65,7 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
             boolean own = file.applicant().equals(actor.personId());
             Optional<Instant> appealBy = own
                             && isRefusal(file)
-                            && !isAppealed(connection, caseNumber)
+                            && !isAppealed(connection, actor, caseNumber)
                             && engine.models().findAppealProcess().isPresent()
                     ? Optional.of(endOfPeriod(file, engine.cases().auditTrail(actor, caseNumber)))
                             .filter(engine.clock().instant()::isBefore)
@@ -119,9 +120,17 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
         return process.startForm().isPresent() && !process.reviewsAppeals();
     }
 
-    private static boolean isAppealed(Connection connection, String number) {
+    /** Counts the attempts of each person apart, so that an agent cannot use up the principal's. */
+    private static boolean isAppealed(Connection connection, Actor actor, String number) {
         List<Link> earlier = new AppealRepository(connection).findAgainst(number);
-        return earlier.size() >= MAX_ATTEMPTS
+        Optional<String> agent = actor.agent().map(Actor.Agent::personId);
+        long attempts = earlier.stream()
+                .filter(link -> new CaseRepository(connection)
+                        .findByNumber(link.appeal())
+                        .flatMap(appeal -> new CaseRepository(connection).findFiler(appeal.number()))
+                        .equals(agent))
+                .count();
+        return attempts >= MAX_ATTEMPTS
                 || earlier.stream()
                         .anyMatch(link -> !ABANDONED.contains(
                                 requireCase(connection, link.appeal()).status()));
@@ -185,6 +194,7 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
                     connection, requireCase(connection, start.apply(connection)).rootId());
             recused.forEach(person -> events.add(events.newTransition("recused").withPerson("person", person)));
         });
+        MandatePolicy.notifyPrincipal(engine.shard().main().services(), actor);
     }
 
     private CaseEntity requireAppealable(Connection connection, Actor actor, String number) {
@@ -192,7 +202,7 @@ public record DefaultAppealService(EngineComponents engine, FormInputValidator i
         if (!isRefusal(file)) {
             throw new NotPermitted("appeal.no-decision", Map.of());
         }
-        if (isAppealed(connection, number)) {
+        if (isAppealed(connection, actor, number)) {
             throw new EngineException.AlreadyDone("appeal.lodged", Map.of());
         }
         return file;

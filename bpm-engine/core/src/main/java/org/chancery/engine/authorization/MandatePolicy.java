@@ -6,8 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.IdentityBindingService;
 import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.account.Principal;
+import org.chancery.engine.api.account.SecurityNotice;
+import org.chancery.engine.api.node.EngineServices;
 import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.CaseArchive;
 import org.chancery.engine.persistence.CaseRepository;
@@ -22,7 +25,7 @@ public record MandatePolicy(LocalShard shard) {
     public Principal requirePrincipal(Actor user, String principalId, String service) {
         return mandates()
                 .findPrincipal(user.personId(), principalId)
-                .filter(principal -> principal.covers(service))
+                .filter(principal -> principal.mayApplyFor(service))
                 .orElseThrow(() -> new EngineException.NotPermitted("mandate.missing", Map.of()));
     }
 
@@ -45,6 +48,22 @@ public record MandatePolicy(LocalShard shard) {
                                 .isEmpty())
                         .map(principal -> principal.representedBy(user))
                         .orElse(user);
+    }
+
+    /** Returns whether the person may act for the case's applicant, or had a mandate while the case ran. */
+    public boolean hasRepresented(Connection connection, String personId, CaseEntity file) {
+        return mandates().hadMandateSince(personId, file.applicant(), file.startedAt())
+                || findPrincipal(connection, personId, file).isPresent();
+    }
+
+    /** Tells the principal that their agent has opened a case. Call it after the commit. */
+    public static void notifyPrincipal(EngineServices main, Actor applicant) {
+        if (!applicant.actsInPerson()) {
+            String person = main.service(MandateService.class)
+                    .findLegalRepresentative(applicant.personId())
+                    .orElse(applicant.personId());
+            main.service(IdentityBindingService.class).addNotice(person, SecurityNotice.Type.FILED_BY_AGENT);
+        }
     }
 
     public List<Principal> listPrincipals(Actor user) {

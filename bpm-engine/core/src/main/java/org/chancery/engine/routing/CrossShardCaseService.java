@@ -15,6 +15,7 @@ import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.cases.IdempotencyKey;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.shard.ShardContext;
@@ -79,15 +80,7 @@ public interface CrossShardCaseService extends CaseService, CoreCrossShardServic
                 form,
                 idempotencyKey,
                 cases -> cases.startForPrincipal(agent, principalId, service, form, idempotencyKey));
-        if (!principal.legalRepresentative()) {
-            String notified = shards().main()
-                    .service(MandateService.class)
-                    .findLegalRepresentative(principalId)
-                    .orElse(principalId);
-            shards().main()
-                    .service(IdentityBindingService.class)
-                    .addNotice(notified, SecurityNotice.Type.FILED_BY_AGENT);
-        }
+        MandatePolicy.notifyPrincipal(shards().main(), principal.representedBy(agent));
         return number;
     }
 

@@ -11,7 +11,7 @@ public final class OwnCaseCheck {
 
     private OwnCaseCheck() {}
 
-    /** Returns whether the employee is the case's applicant, filer or party, or may act for its applicant. Needs a transaction in any shard. */
+    /** Returns whether the employee is the case's applicant, filer or party, or has been able to act for its applicant. Needs a transaction in any shard. */
     public static boolean isOwnCase(Connection connection, CaseEntity file, String employee) {
         Set<String> participants = new PartyRepository(connection).findParticipants(file);
         return participants.contains(employee)
@@ -21,8 +21,7 @@ public final class OwnCaseCheck {
                         .filter(account -> participants.contains(account)
                                 || TaskAuthorizationSession.current()
                                         .mandates()
-                                        .findPrincipal(connection, account, file)
-                                        .isPresent())
+                                        .hasRepresented(connection, account, file))
                         .isPresent();
     }
 

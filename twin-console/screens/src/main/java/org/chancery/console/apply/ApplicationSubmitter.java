@@ -72,7 +72,7 @@ record ApplicationSubmitter(Engine engine, Optional<UserAccount> citizen, Option
         return isAtCounter()
                 ? List.of()
                 : engine.service(MandateService.class).listPrincipals(user).stream()
-                        .filter(one -> one.covers(service.key())
+                        .filter(one -> one.mayApplyFor(service.key())
                                 && service.applicants().allows(one.representedBy(user)))
                         .toList();
     }

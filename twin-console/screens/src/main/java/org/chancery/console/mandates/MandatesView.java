@@ -33,7 +33,6 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.account.MandateService.Mandate;
-import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.node.Engine;
 
@@ -88,7 +87,7 @@ public class MandatesView extends AbstractConsoleView implements BeforeEnterObse
         addSection("mandates.given", received.get(false));
         content.add(new H2(t("mandates.give")));
         mandates.listPrincipals(user).stream()
-                .filter(Principal::legalRepresentative)
+                .filter(company -> company.legalRepresentative() && !company.closed())
                 .forEach(company -> addGrantForm(company.id(), t("mandates.give.company", company.name(getLocale()))));
         addGrantForm(user.personId(), t("mandates.give.self"));
         content.add(Widgets.hint(t("mandates.companies.hint")));

@@ -2,6 +2,8 @@ package org.chancery.console.notifications;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -11,11 +13,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 import org.chancery.console.delivery.MessageComposer;
@@ -31,6 +35,12 @@ import tools.jackson.databind.json.JsonMapper;
 final class SmsChannel implements NotificationChannel, SmsSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SmsChannel.class);
+
+    /** For each number. Bounds what users can make the office pay by changing their own accounts. */
+    private static final int MAX_NOTICES_PER_HOUR = 6;
+
+    private final Cache<String, AtomicInteger> noticesByNumber =
+            Caffeine.newBuilder().expireAfterWrite(Duration.ofHours(1)).build();
 
     private final SmsProperties settings;
     private final SmsComposer composer;
@@ -94,8 +104,15 @@ final class SmsChannel implements NotificationChannel, SmsSender, AutoCloseable 
     /** Reports a message that may have gone out as sent, because each repetition would be charged. */
     @Override
     public Outcome sendSecurityNotice(String number, SecurityNotice notice) {
+        // The console still shows it, and the owner of the number has been warned several times within the hour.
+        if (noticesByNumber.get(number, any -> new AtomicInteger()).incrementAndGet() > MAX_NOTICES_PER_HOUR) {
+            return Outcome.REFUSED;
+        }
         Outcome outcome = post(
                 number, composer.securityNotice(notice, console).orElseThrow().text());
+        if (outcome == Outcome.RETRY_LATER) {
+            noticesByNumber.invalidate(number); // attempts during an outage must not use up the allowance
+        }
         return outcome == Outcome.UNKNOWN ? Outcome.SENT : outcome;
     }
 

@@ -51,7 +51,7 @@ public interface MandateService {
         SCHEDULED,
         /**
          * The company has closed or has another legal representative, or the agent or the grantor has not stayed
-         * verified since the grant.
+         * verified since the grant. It applies again if an account is enabled again, or the grantor is reinstated.
          */
         LAPSED,
         EXPIRED,
@@ -62,9 +62,9 @@ public interface MandateService {
     /** @param grantor the person id of the principal, or of the company's legal representative at that time */
     record Mandate(String id, Terms terms, String agent, String grantor, Instant grantedAt, State state) {
 
-        /** Returns whether it gives rights now or will do so. */
+        /** Returns whether it gives rights now or may still do so. */
         public boolean isOpen() {
-            return state == State.ACTIVE || state == State.SCHEDULED;
+            return state != State.EXPIRED && state != State.ENDED;
         }
     }
 
@@ -99,6 +99,10 @@ public interface MandateService {
     /** Returns the principal if this person may act for them now. */
     @Permission(NODE)
     Optional<Principal> findPrincipal(String personId, String principalId);
+
+    /** Returns whether the person has had any mandate of this principal at or after a time. */
+    @Permission(NODE)
+    boolean hadMandateSince(String personId, String principalId, Instant since);
 
     /** Returns a company's registered name, or its code if the register has none; empty for a person's id. */
     @Permission(NODE)

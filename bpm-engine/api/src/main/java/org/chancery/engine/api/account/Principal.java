@@ -14,9 +14,15 @@ import org.chancery.engine.api.Actor;
  * @param identifier the person's verified identity number, or the company's code
  * @param legalRepresentative whether the user is the company's legal representative, who needs no mandate
  * @param services the keys of the services that the user's mandates cover
+ * @param closed whether the company has closed. Its last legal representative only continues its cases.
  */
 public record Principal(
-        String id, Map<String, String> names, String identifier, boolean legalRepresentative, Set<String> services) {
+        String id,
+        Map<String, String> names,
+        String identifier,
+        boolean legalRepresentative,
+        Set<String> services,
+        boolean closed) {
 
     private static final String COMPANY_PREFIX = "company-";
 
@@ -43,6 +49,10 @@ public record Principal(
 
     public boolean covers(String service) {
         return legalRepresentative || services.contains(service);
+    }
+
+    public boolean mayApplyFor(String service) {
+        return !closed && covers(service);
     }
 
     /** Returns the name in this language, or else in any. */

@@ -46,7 +46,12 @@ public record SecurityNotice(
         /** An agent applied for the user, or for the company that they represent. */
         FILED_BY_AGENT,
         NAME_CHANGED,
-        CONTACT_CHANGED
+        CONTACT_CHANGED;
+
+        /** Returns whether one other person can cause it at will. The user gets it at most once an hour. */
+        public boolean isCausedByOthers() {
+            return this == FILED_AT_COUNTER || this == FILED_BY_AGENT || this == MANDATE_RECEIVED;
+        }
     }
 
     /** Returns whether the account may have had another user since. The newest such notice is never dropped. */

@@ -8,8 +8,8 @@ import org.chancery.engine.api.node.EngineServices;
 /** A module that knows the registered companies. Its answers decide who may act for one. */
 public interface CompanyExtension extends EngineModule {
 
-    /** @param representative the legal representative's identity number; empty if the company has closed or has none */
-    record Company(String code, String name, Optional<String> representative) {}
+    /** @param representative the identity number of its legal representative, or of the last one if it has closed */
+    record Company(String code, String name, Optional<String> representative, boolean closed) {}
 
     /** @param main the main shard's services */
     Optional<Company> findCompany(EngineServices main, String code);

@@ -52,7 +52,9 @@ final class DefaultHoldingService implements HoldingService {
         Actor applicant = principal.map(found -> found.representedBy(user)).orElse(user);
         List<Service> permitted = context.models().services().stream()
                 .filter(service -> service.applicants().allows(applicant)
-                        && principal.map(found -> found.covers(service.key())).orElse(true))
+                        && principal
+                                .map(found -> found.mayApplyFor(service.key()))
+                                .orElse(true))
                 .toList();
         return context.transactions()
                 .run(connection -> findRegisters(connection)
@@ -67,6 +69,7 @@ final class DefaultHoldingService implements HoldingService {
                                     ? Stream.empty()
                                     : index(declared.declaration())
                                             .find(connection, identifier, today())
+                                            .filter(entry -> !entry.closed())
                                             .limit(MAX_PER_REGISTER)
                                             .map(entry -> toHolding(connection, declared, entry, services));
                         })
@@ -144,7 +147,8 @@ final class DefaultHoldingService implements HoldingService {
                                                         .get(rule(register).title()),
                                                 entry.key()),
                                         HolderIndex.findHolder(
-                                                entry, rule(register).field())))));
+                                                entry, rule(register).field()),
+                                        entry.closed()))));
     }
 
     @Override

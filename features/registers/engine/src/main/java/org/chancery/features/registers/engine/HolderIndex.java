@@ -36,7 +36,7 @@ final class HolderIndex {
         this.field = field;
     }
 
-    /** Returns the entries that apply on the day and name this holder, in the order of their keys. */
+    /** Returns the entries that name this holder on the day, including closed ones, in the order of their keys. */
     Stream<EntryVersion> find(Connection connection, String identifier, LocalDate today) {
         EntryRepository entries = new EntryRepository(connection, register);
         return findKeys(connection, identifier, today).stream()
@@ -46,9 +46,9 @@ final class HolderIndex {
                         .isPresent());
     }
 
-    /** Returns nothing for a closed entry, or if the holder was erased. */
+    /** Returns nothing if the holder was erased. */
     static Optional<String> findHolder(EntryVersion entry, String field) {
-        return entry.closed() ? Optional.empty() : entry.read(field).map(Object::toString);
+        return entry.read(field).map(Object::toString);
     }
 
     private synchronized Set<String> findKeys(Connection connection, String identifier, LocalDate today) {
