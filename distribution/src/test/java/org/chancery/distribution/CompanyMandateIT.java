@@ -154,9 +154,7 @@ class CompanyMandateIT {
         ending.locator("summary").click();
         ending.locator("button").click();
         assertThat(ending).hasCount(0);
-        agent.reload();
-        assertThat(agent.locator(".screen")).isVisible();
-        assertThat(agent.locator(".screen")).not().containsText("Robots");
+        assertThat(agent.locator("body")).not().containsText("Robots"); // without a reload
     }
 
     @ParameterizedTest
@@ -202,7 +200,6 @@ class CompanyMandateIT {
                         invalid ->
                                 assertThat(invalid.problems().getFirst().code()).isEqualTo("mandate.other-company"));
         assertThat(mandates.listDelegableServices(user("founder").personId()))
-                .extracting(service -> service.key())
                 .contains("land-enquiry")
                 .doesNotContain("property-transfer", "provident-fund", "identity-change", GRANT);
     }

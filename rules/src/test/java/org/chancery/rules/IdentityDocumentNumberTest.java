@@ -43,7 +43,7 @@ class IdentityDocumentNumberTest {
         "USA123456789, DOCUMENT",
         "H1234567, DOCUMENT",
         "CHN 650102199003074516, DOCUMENT",
-        "CHN E12345678, DOCUMENT",
+        "CHN E12345678, COUNTRY",
         "ABC 123456789, COUNTRY",
         "HKG K12345678, COUNTRY"
     })

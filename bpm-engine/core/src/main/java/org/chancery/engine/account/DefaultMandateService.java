@@ -78,14 +78,15 @@ public final class DefaultMandateService implements MandateService {
     }
 
     @Override
-    public List<ModelService.Service> listDelegableServices(String principalId) {
+    public Set<String> listDelegableServices(String principalId) {
         boolean company = Principal.findCompanyCode(principalId).isPresent();
         return context.models().services().stream()
                 .filter(service -> company
                         ? service.applicants().allowsCompanies()
                         : service.applicants().allowsPeople())
                 .filter(service -> !needsPrincipal(service.definitionId()))
-                .toList();
+                .map(ModelService.Service::key)
+                .collect(Collectors.toSet());
     }
 
     private boolean needsPrincipal(String definitionId) {
@@ -97,9 +98,7 @@ public final class DefaultMandateService implements MandateService {
     }
 
     private void validate(Terms terms) {
-        Set<String> offered = listDelegableServices(terms.principal()).stream()
-                .map(ModelService.Service::key)
-                .collect(Collectors.toSet());
+        Set<String> offered = listDelegableServices(terms.principal());
         require(
                 !terms.services().isEmpty()
                         && terms.services().size() <= MAX_SERVICES

@@ -24,7 +24,7 @@ import org.chancery.engine.api.cases.AppealService;
 import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.cases.CaseService.Step;
 import org.chancery.engine.api.sla.BusinessCalendar;
-import org.chancery.engine.authorization.MandatePolicy;
+import org.chancery.engine.mandate.MandatePolicy;
 import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.AppealRepository.Link;

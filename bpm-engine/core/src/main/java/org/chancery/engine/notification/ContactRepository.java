@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.Contact;
-import org.chancery.engine.authorization.MandatePolicy;
+import org.chancery.engine.mandate.MandatePolicy;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PartyRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;

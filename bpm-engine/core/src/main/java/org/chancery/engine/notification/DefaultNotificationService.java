@@ -22,7 +22,7 @@ import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationChannel.Outcome;
 import org.chancery.engine.api.notification.NotificationService;
-import org.chancery.engine.authorization.MandatePolicy;
+import org.chancery.engine.mandate.MandatePolicy;
 import org.chancery.engine.notification.ContactRepository.AddressCase;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.spi.cases.CaseEntity;

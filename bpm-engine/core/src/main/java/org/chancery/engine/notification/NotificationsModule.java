@@ -9,7 +9,7 @@ import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationService;
-import org.chancery.engine.authorization.MandatePolicy;
+import org.chancery.engine.mandate.MandatePolicy;
 import org.chancery.engine.module.EngineComponents;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.spi.cases.CaseExtension;

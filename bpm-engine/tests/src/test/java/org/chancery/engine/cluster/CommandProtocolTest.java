@@ -20,6 +20,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.Principal;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.command.ServiceCall;
@@ -76,6 +79,20 @@ class CommandProtocolTest {
     }
 
     @Test
+    void agentIsNotForwardedBecauseTheLeaderChecksTheMandateItself() {
+        Actor represented = new Principal("p-mother", Map.of(), "", true, Set.of(), false).representedBy(ANALYST);
+        ServiceCall call = ServiceCallFixture.capture(CaseService.class, cases -> cases.withdraw(represented, "N-1"));
+
+        byte[] request = CommandCodec.encode(UUID.randomUUID(), call, 1);
+
+        assertThat(CommandCodec.decodeCall(CommandCodec.decodeRequest(request), registry)
+                        .arguments()
+                        .getFirst())
+                .isInstanceOfSatisfying(
+                        Actor.class, actor -> assertThat(actor.agent()).isEmpty());
+    }
+
+    @Test
     void peersCanCallOnlyCommands() {
         for (String name : List.of("models.versions", "versions", "hashCode", "tasks.claim")) {
             var withoutArguments = new CommandCodec.Request(UUID.randomUUID(), 1, name, List.of(), Optional.empty());
@@ -120,6 +137,9 @@ class CommandProtocolTest {
             case "LocalDate" -> LocalDate.of(2026, 12, 18);
             case "Duration" -> Duration.ofMinutes(90);
             case "Optional" -> Optional.of(sample(of[0]));
+            case "Actor" ->
+                new Actor("text", "text", Set.of(Actor.Role.CLERK), Set.of("text"))
+                        .withSecondFactorAt((Instant) sample(Instant.class));
             case "OptionalLong" -> OptionalLong.of(7);
             case "List" -> List.of(sample(of[0]));
             case "Set" -> Set.of(sample(of[0]));

@@ -76,7 +76,7 @@ public record FieldValueFormatter(Map<String, String> texts, Function<String, St
     }
 
     /** Formats the value of a number field. Four digits are left alone, because they may be a year. */
-    static String formatNumber(String value) {
+    public static String formatNumber(String value) {
         return value.matches("-?\\d{5,40}(\\.\\d+)?") ? groupDigits(value) : value;
     }
 

@@ -19,6 +19,7 @@ import org.chancery.console.page.TotalsFormatter;
 import org.chancery.console.portal.ServiceDirectory.Listing;
 import org.chancery.console.shell.PortalPaths;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.model.ApplicantRule;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.transparency.PublicCaseService;
 import org.springframework.beans.factory.ObjectProvider;
@@ -91,6 +92,11 @@ record ServiceController(PortalRenderer portal, ServiceDirectory directory, Obje
 
     private List<Map.Entry<String, String>> keyFacts(Listing listing, PublicCaseService.Guide guide, HtmlPage page) {
         List<Map.Entry<String, String>> facts = new ArrayList<>();
+        ApplicantRule applicants = listing.service().applicants();
+        if (!applicants.allowsPeople()) {
+            String allowed = applicants.allowsCompanies() ? ApplicantRule.COMPANIES : ApplicantRule.STAFF;
+            facts.add(Map.entry(page.t("guide.applicants"), page.t("guide.applicants." + allowed)));
+        }
         listing.text("guide.fee").ifPresent(fee -> facts.add(Map.entry(page.t("guide.fee"), fee)));
         guide.limits().ifPresent(limits -> {
             facts.add(Map.entry(page.t("guide.promised"), PeriodFormatter.format(limits.promised(), page)));

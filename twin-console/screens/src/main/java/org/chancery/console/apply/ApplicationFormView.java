@@ -189,7 +189,7 @@ public class ApplicationFormView extends AbstractConsoleView
         }
         form.offerExample(service.key());
         submitter.banner().ifPresent(this::add);
-        if (otherIsSaved) {
+        if (otherIsSaved && service.applicants().allows(submitter.applicant())) {
             add(MessageBanner.note(
                     t("apply.other-saved"), t("apply.other-saved.text"), new Anchor("cases", t("nav.mine"))));
         }

@@ -260,12 +260,11 @@ final class ApplicationWizard extends FormPanel {
         if (value == null || value.equals("") || value.equals(List.of())) {
             return Widgets.span("muted", getTranslation("apply.not-given"));
         }
+        String text =
+                value instanceof String typed ? typed : JsonMapper.shared().writeValueAsString(value);
+        boolean number = field.path("type").asString("").equals("number");
         Div answer = new FieldValueFormatter(texts, this::getTranslation)
-                .render(
-                        ApplicationSteps.key(field),
-                        value instanceof String text
-                                ? text
-                                : JsonMapper.shared().writeValueAsString(value));
+                .render(ApplicationSteps.key(field), number ? FieldValueFormatter.formatNumber(text) : text);
         if (!field.has("values")) {
             answer.getElement().setAttribute("translate", "no"); // a browser must not alter what the user typed
         }

@@ -141,7 +141,16 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         Section progress = Widgets.styled(new Section(new H2(t("case.where")), tracker, clock), "case-progress");
         add(back, historyBanner, header, nextActions, outcome, actions, modulePanels(Placement.ACTIONS), progress);
         add(modulePanels(Placement.BODY), tabArea);
-        live.subscribe(this, this::refresh);
+        live.subscribe(this, this::refreshWhileVisible);
+    }
+
+    /** Removes the case from an open page once the user may no longer see it, as after the end of a mandate. */
+    private void refreshWhileVisible() {
+        try {
+            refresh();
+        } catch (EngineException.NotFound noLongerVisible) {
+            getUI().ifPresent(ui -> ui.getPage().reload());
+        }
     }
 
     private Div modulePanels(Placement placement) {

@@ -17,6 +17,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.node.Engine;
 
 /** Gives a mandate for one principal. */
 class MandateForm extends SimpleForm {
@@ -25,11 +26,14 @@ class MandateForm extends SimpleForm {
 
     private final String principal;
 
-    MandateForm(MandateService mandates, String principal, LocalDate today, ErrorMessages errors, Runnable onGranted) {
+    MandateForm(Engine engine, String principal, LocalDate today, ErrorMessages errors, Runnable onGranted) {
         super(errors);
         this.principal = principal;
+        MandateService mandates = engine.service(MandateService.class);
+        Set<String> delegable = mandates.listDelegableServices(principal);
         Map<String, String> titles = HtmlSelect.sortByLabel(
-                mandates.listDelegableServices(principal).stream()
+                engine.models().services().stream()
+                        .filter(service -> delegable.contains(service.key()))
                         .collect(Collectors.toMap(
                                 ModelService.Service::key,
                                 service -> ModelTextCache.localize(service.titles(), getLocale()))),

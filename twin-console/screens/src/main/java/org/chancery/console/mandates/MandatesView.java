@@ -103,7 +103,7 @@ public class MandatesView extends AbstractConsoleView implements BeforeEnterObse
 
     private void addGrantForm(String principal, String title) {
         MandateForm form =
-                new MandateForm(mandates, principal, time.toLocalDate(clock.instant()), errors, () -> done("granted"));
+                new MandateForm(engine, principal, time.toLocalDate(clock.instant()), errors, () -> done("granted"));
         content.add(new DisclosurePanel("give-" + principal, title, form));
     }
 

@@ -14,7 +14,6 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.Permission;
-import org.chancery.engine.api.model.ModelService;
 
 /**
  * Keeps the mandates with which one person acts for another person or for a company, in the main shard.
@@ -92,9 +91,9 @@ public interface MandateService {
     @Permission(SELF)
     List<Principal> listPrincipals(Actor user);
 
-    /** Returns the services that a mandate of this principal can cover. Payouts and consents need the principal. */
+    /** Returns the keys of the services that a mandate of this principal can cover. Payouts and consents need the principal. */
     @Permission(PUBLIC)
-    List<ModelService.Service> listDelegableServices(String principalId);
+    Set<String> listDelegableServices(String principalId);
 
     /** Returns the principal if this person may act for them now. */
     @Permission(NODE)

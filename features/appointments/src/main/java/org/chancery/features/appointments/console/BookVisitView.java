@@ -1,5 +1,6 @@
 package org.chancery.features.appointments.console;
 
+import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H1;
@@ -26,6 +27,8 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.FeedbackArea;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.NotPermitted;
@@ -74,7 +77,22 @@ public final class BookVisitView extends AbstractConsoleView implements BeforeEn
         feedback.removeAll();
         content.removeAll();
         add(Widgets.styled(new Anchor(VisitsView.PATH, t("visits.title")), "back"), new H1(title), feedback, content);
+        event.getLocation().getQueryParameters().getSingleParameter("office").ifPresent(this::suggestApplyingFirst);
         request.ifPresentOrElse(this::showForm, () -> content.add(Widgets.emptyState(t("visits.nothing-to-book"))));
+    }
+
+    /** A visit without a case starts no service, so someone who needs one would come in vain. */
+    private void suggestApplyingFirst(String office) {
+        Component[] links = context.engine().models().services().stream()
+                .filter(offered -> service.officesOf(offered.key()).stream()
+                        .anyMatch(named -> named.id().equals(office)))
+                .map(offered -> new Paragraph(PortalPaths.link(
+                        PortalPaths.HOME + "/" + offered.key(),
+                        ModelTextCache.localize(offered.titles(), getLocale()))))
+                .toArray(Component[]::new);
+        if (links.length > 0) {
+            content.add(MessageBanner.note(t("visits.apply-first"), t("visits.apply-first.text"), links));
+        }
     }
 
     private Optional<Request> findRequest(QueryParameters query) {

@@ -8,12 +8,14 @@ import static org.chancery.features.registers.RegisterFixture.REGISTRAR;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.document.DocumentService.Content;
 import org.chancery.engine.api.document.DocumentService.Type;
+import org.chancery.engine.api.identity.RequestTraceContext;
 import org.chancery.features.registers.RegisterFixture;
 import org.chancery.features.registers.RegisterFixture.Filed;
 import org.chancery.features.registers.RegisterService.Attachment;
@@ -196,11 +198,16 @@ class PublicNoticeTest {
         filed.completeTask();
         node.engine.runBackgroundTasks();
         assertThat(node.query("select NUMBER_ from CH_CASE")).doesNotContain(filed.number());
-        long records = countRecordsExceptRoots();
+        List<Object> written = new ArrayList<>(); // by this thread; the node records roots and totals meanwhile
 
-        assertThat(download("J-1")).contains("%PDF-final");
+        RequestTraceContext.start("download", written::add);
+        try {
+            assertThat(download("J-1")).contains("%PDF-final");
+        } finally {
+            RequestTraceContext.end();
+        }
 
-        assertThat(countRecordsExceptRoots()).isEqualTo(records);
+        assertThat(written).isEmpty();
         assertThat(node.query("select NUMBER_ from CH_CASE")).doesNotContain(filed.number());
     }
 
@@ -238,9 +245,4 @@ class PublicNoticeTest {
     }
 
     /** A background task may record a root at any time. */
-    private static long countRecordsExceptRoots() {
-        return node.records().stream()
-                .filter(record -> !record.contains("state-root"))
-                .count();
-    }
 }

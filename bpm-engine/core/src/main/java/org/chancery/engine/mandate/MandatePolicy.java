@@ -1,4 +1,4 @@
-package org.chancery.engine.authorization;
+package org.chancery.engine.mandate;
 
 import java.sql.Connection;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.chancery.engine.node;
+package org.chancery.engine.mandate;
 
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.RouteById;
-import org.chancery.engine.authorization.MandatePolicy;
 import org.chancery.engine.command.ServiceCall;
 import org.chancery.engine.command.ServiceInvoker;
 import org.chancery.engine.persistence.CaseRepository;
@@ -19,7 +18,7 @@ import org.chancery.engine.spi.sql.TransactionRunner;
  * Replaces the caller of a method that {@link AllowsAgents} by the applicant whom they represent. It checks the mandate
  * in every call, so no session, token or open page keeps a right that has ended. Thread-safe.
  */
-record MandateInterceptor(TransactionRunner transactions, MandatePolicy mandates, ServiceInvoker next)
+public record MandateInterceptor(TransactionRunner transactions, MandatePolicy mandates, ServiceInvoker next)
         implements ServiceInvoker {
 
     @Override
