@@ -116,7 +116,7 @@ class VisitScreensIT {
     private static Page register() {
         Page page = console.openAnonymous("zh-CN", ColorScheme.LIGHT, 390, 800);
         page.navigate("register");
-        submit(page, "#email", "chen@example.org");
+        submit(page, "#address", "chen@example.org");
         page.locator("#code").waitFor();
         submit(page, "#code", page.locator(".notice").textContent().replaceAll("\\D", ""));
         page.locator("#name").fill("陈思远");

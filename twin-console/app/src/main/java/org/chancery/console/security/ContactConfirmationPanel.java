@@ -60,6 +60,7 @@ public final class ContactConfirmationPanel extends Div {
                 "address", LabelledField.textInput(idPrefix + "address", getTranslation(prefix + ".label"), ""));
         String type = types.contains(ContactType.EMAIL) ? "email" : "tel";
         address.with("inputmode", type).with("autocomplete", types.size() > 1 ? "username" : type);
+        address.with("type", type.equals("tel") ? "tel" : "text"); // WCAG technique H98 needs an explicit type
         address.setValue(previous);
         removeAll();
         add(form.onSubmit(getTranslation("email.send"), () -> {
