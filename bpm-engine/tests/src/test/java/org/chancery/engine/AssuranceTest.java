@@ -233,9 +233,28 @@ class AssuranceTest {
 
         engine.accounts().recover("chen@example.org", "thief");
 
-        assertRefused(() -> complete(FOUNDER, number, OWN), AssuranceRequirement.UNVERIFIED);
+        assertRefused(() -> complete(FOUNDER, number, OWN), "identity.lowered");
         assertRefused(
                 () -> parties.join(TestActors.OTHER_APPLICANT, number, invitation), AssuranceRequirement.UNVERIFIED);
+    }
+
+    @Test
+    void recoveredAccountReadsItsClosedAndVerifiedCasesOnlyAfterANewProof() {
+        String closed = start(FOUNDER, "proofing", OWN);
+        complete(FIRST, closed, Map.of());
+        complete(SECOND, closed, Map.of());
+        String verified = start(FOUNDER, "permit", OWN);
+        String ordinary = start(FOUNDER, "open", OWN);
+
+        engine.accounts().recover("chen@example.org", "thief");
+
+        for (String number : List.of(closed, verified)) {
+            assertRefused(() -> engine.cases().view(FOUNDER, number), "identity.lowered");
+            assertRefused(() -> engine.cases().auditTrail(FOUNDER, number), "identity.lowered");
+        }
+        assertThat(engine.cases().summary(FOUNDER, ordinary).number()).isEqualTo(ordinary);
+        verify();
+        assertThat(engine.cases().summary(FOUNDER, closed).number()).isEqualTo(closed);
     }
 
     @Test

@@ -170,7 +170,10 @@ class MandateIT {
     void clerkCannotDecideForSomeoneWhomTheyRepresentInPrivate() {
         Actor clerk = new Actor("p-" + UUID.randomUUID(), "amr", CLERK.roles(), CLERK.groups());
         UserAccount work = UserAccount.of(clerk, "clerk" + clerk.personId(), Map.of("en", NAME), "hash");
-        office.engine.accounts().provision(List.of(work.with(work.access().withEmployeeIdentifier(son.personId()))));
+        office.engine
+                .accounts()
+                .provision(
+                        List.of(work.with(work.access().withEmployeeIdentifier("USA-123456789, " + son.personId()))));
         String mandate = grant(mother, son, "asks");
         String number = office.apply(mother, "asks");
 

@@ -65,7 +65,8 @@ final class UserCommand {
         @Option(
                 names = "--identifier",
                 paramLabel = "NUMBER",
-                description = "The employee's own identity number, which keeps them out of their own cases.")
+                description =
+                        "The employee's own identity numbers, separated by commas. They keep the employee out of their own cases.")
         private String identifier = "";
 
         Map<String, Object> toJson() {

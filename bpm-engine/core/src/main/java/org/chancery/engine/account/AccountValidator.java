@@ -17,6 +17,7 @@ import org.chancery.engine.api.value.TypedText;
 final class AccountValidator {
 
     private static final String CODE = "[a-z][a-z0-9-]{0,63}";
+    private static final int MAX_EMPLOYEE_IDENTIFIERS_LENGTH = 200;
     private static final String IDENTIFIER = "[A-Za-z0-9][A-Za-z0-9:./-]{3,63}";
     private static final int MAX_GROUPS = 20;
     private static final int MAX_TOKENS = 20;
@@ -63,8 +64,8 @@ final class AccountValidator {
                 "roles",
                 "user.no-role");
         require(
-                access.employeeIdentifier().isEmpty()
-                        || access.employeeIdentifier().matches(IDENTIFIER),
+                access.employeeIdentifier().length() <= MAX_EMPLOYEE_IDENTIFIERS_LENGTH
+                        && access.listEmployeeIdentifiers().stream().allMatch(number -> number.matches(IDENTIFIER)),
                 "identifier",
                 "user.invalid-identifier");
     }

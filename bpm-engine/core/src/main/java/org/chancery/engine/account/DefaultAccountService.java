@@ -86,12 +86,12 @@ public final class DefaultAccountService implements AccountService {
     }
 
     @Override
-    public Optional<String> findPrivateAccount(String employee) {
-        return transactions.read(connection -> accounts.find(connection, employee)
-                .map(account -> account.access().employeeIdentifier())
-                .filter(identifier -> !identifier.isEmpty())
-                .flatMap(identifier -> accounts.findByIdentifier(connection, identifier))
-                .map(UserAccount::personId));
+    public List<String> findPrivateAccounts(String employee) {
+        return transactions.read(connection -> accounts.find(connection, employee).stream()
+                .flatMap(account -> account.access().listEmployeeIdentifiers().stream())
+                .flatMap(identifier -> accounts.findByIdentifier(connection, identifier).stream())
+                .map(UserAccount::personId)
+                .toList());
     }
 
     @Override
@@ -402,9 +402,8 @@ public final class DefaultAccountService implements AccountService {
                         identifier.isEmpty()
                                 || findManaged().stream()
                                         .noneMatch(staff -> staff.enabled()
-                                                && staff.access()
-                                                        .employeeIdentifier()
-                                                        .equalsIgnoreCase(identifier)),
+                                                && staff.access().listEmployeeIdentifiers().stream()
+                                                        .anyMatch(identifier::equalsIgnoreCase)),
                         "user.employee");
                 erase(connection, own);
                 transactions.record(connection, "erase");

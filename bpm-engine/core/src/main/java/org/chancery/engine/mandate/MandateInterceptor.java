@@ -16,9 +16,11 @@ import org.chancery.engine.spi.sql.TransactionRunner;
 
 /**
  * Replaces the caller of a method that {@link AllowsAgents} by the applicant whom they represent. It checks the mandate
- * in every call, so no session, token or open page keeps a right that has ended. Thread-safe.
+ * in every call, so no session, token or open page keeps a right that has ended. Someone who has recovered
+ * an account with a mailbox or SIM card alone does not count as its earlier owner here. Thread-safe.
  */
-public record MandateInterceptor(TransactionRunner transactions, MandatePolicy mandates, ServiceInvoker next)
+public record MandateInterceptor(
+        TransactionRunner transactions, MandatePolicy mandates, RecoveredAccountPolicy recoveries, ServiceInvoker next)
         implements ServiceInvoker {
 
     @Override
@@ -31,7 +33,10 @@ public record MandateInterceptor(TransactionRunner transactions, MandatePolicy m
         arguments.set(
                 0,
                 transactions.run(connection -> findCase(connection, call)
-                        .map(file -> mandates.resolve(connection, user, file))
+                        .map(file -> {
+                            recoveries.requireAccess(connection, user, file);
+                            return mandates.resolve(connection, user, file);
+                        })
                         .orElse(user)));
         return next.invoke(new ServiceCall(call.service(), call.method(), arguments));
     }

@@ -85,6 +85,7 @@ import org.chancery.engine.inbox.DefaultInboxService;
 import org.chancery.engine.login.DefaultLoginService;
 import org.chancery.engine.mandate.MandateInterceptor;
 import org.chancery.engine.mandate.MandatePolicy;
+import org.chancery.engine.mandate.RecoveredAccountPolicy;
 import org.chancery.engine.membership.DefaultMembershipApprovalService;
 import org.chancery.engine.membership.MembershipApprovalService;
 import org.chancery.engine.membership.SchemaUpgrader;
@@ -436,6 +437,7 @@ public final class EngineBootstrap {
                         new MandateInterceptor(
                                 transactions,
                                 new MandatePolicy(shard),
+                                new RecoveredAccountPolicy(shard, models.files()),
                                 new StaffPositionInterceptor(shard, services))))),
                 new LeaderTaskScheduler(leaderTasks, config.timers().leaderTasks()),
                 prefetcher,

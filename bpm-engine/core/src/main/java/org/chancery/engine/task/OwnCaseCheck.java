@@ -15,14 +15,11 @@ public final class OwnCaseCheck {
     public static boolean isOwnCase(Connection connection, CaseEntity file, String employee) {
         Set<String> participants = new PartyRepository(connection).findParticipants(file);
         return participants.contains(employee)
-                || TaskAuthorizationSession.current()
-                        .accounts()
-                        .findPrivateAccount(employee)
-                        .filter(account -> participants.contains(account)
+                || TaskAuthorizationSession.current().accounts().findPrivateAccounts(employee).stream()
+                        .anyMatch(account -> participants.contains(account)
                                 || TaskAuthorizationSession.current()
                                         .mandates()
-                                        .hasRepresented(connection, account, file))
-                        .isPresent();
+                                        .hasRepresented(connection, account, file));
     }
 
     /** Returns whether the case is an appeal, and the employee had taken part in the original when it was lodged. */
@@ -30,10 +27,7 @@ public final class OwnCaseCheck {
         AppealRepository appeals = new AppealRepository(connection);
         return appeals.find(caseNumber).isPresent()
                 && (appeals.isRecused(caseNumber, employee)
-                        || TaskAuthorizationSession.current()
-                                .accounts()
-                                .findPrivateAccount(employee)
-                                .filter(account -> appeals.isRecused(caseNumber, account))
-                                .isPresent());
+                        || TaskAuthorizationSession.current().accounts().findPrivateAccounts(employee).stream()
+                                .anyMatch(account -> appeals.isRecused(caseNumber, account)));
     }
 }

@@ -17,6 +17,7 @@ import org.chancery.console.delivery.MailSender;
 import org.chancery.console.delivery.SmsSender;
 import org.chancery.console.notifications.SmsProperties;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.web.SlidingWindowCounter;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.UserAccount;

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.web.SlidingWindowCounter;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.LoginService;
 import org.chancery.engine.api.account.LoginService.AuthMethod;

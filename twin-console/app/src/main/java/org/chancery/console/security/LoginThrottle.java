@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.chancery.console.web.SlidingWindowCounter;
 import org.chancery.engine.api.account.UserAccount;
 
 /**

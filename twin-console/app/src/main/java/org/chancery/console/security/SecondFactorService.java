@@ -18,6 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.codec.binary.Base32;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.account.DemoCredentials;
+import org.chancery.console.web.SlidingWindowCounter;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.UserAccount;

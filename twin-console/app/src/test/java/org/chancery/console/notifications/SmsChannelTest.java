@@ -94,6 +94,20 @@ class SmsChannelTest {
     }
 
     @Test
+    void noticesOverTheLimitOfANumberAreDroppedAndThoseOverTheTotalWait() {
+        SecurityNotice notice = new SecurityNotice(SecurityNotice.Type.CONTACT_CHANGED, Instant.EPOCH, false);
+        try (SmsChannel channel = channel(Map.of("notices-per-hour", "7"))) {
+            for (int i = 0; i < 6; i++) {
+                assertThat(channel.sendSecurityNotice("13909912345", notice)).isEqualTo(Outcome.SENT);
+            }
+            assertThat(channel.sendSecurityNotice("13909912345", notice)).isEqualTo(Outcome.REFUSED);
+            assertThat(channel.sendSecurityNotice("13909912346", notice)).isEqualTo(Outcome.SENT);
+            assertThat(channel.sendSecurityNotice("13909912347", notice)).isEqualTo(Outcome.RETRY_LATER);
+        }
+        assertThat(requests).hasSize(7);
+    }
+
+    @Test
     void messageIsShortAndEndsWithTheLink(@TempDir Path directory) throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "Bearer abc\n");
 

@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import org.chancery.console.security.LoginThrottle.Block;
 import org.chancery.console.security.LoginThrottle.Scope;
+import org.chancery.console.web.SlidingWindowCounter;
 import org.junit.jupiter.api.Test;
 
 class LoginThrottleTest {

@@ -2,8 +2,6 @@ package org.chancery.console.notifications;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -19,11 +17,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 import org.chancery.console.delivery.MessageComposer;
 import org.chancery.console.delivery.SmsSender;
+import org.chancery.console.web.SlidingWindowCounter;
 import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.notification.NotificationChannel;
 import org.chancery.engine.api.notification.NotificationService.Contact;
@@ -39,8 +37,12 @@ final class SmsChannel implements NotificationChannel, SmsSender, AutoCloseable 
     /** For each number. Bounds what users can make the office pay by changing their own accounts. */
     private static final int MAX_NOTICES_PER_HOUR = 6;
 
-    private final Cache<String, AtomicInteger> noticesByNumber =
-            Caffeine.newBuilder().expireAfterWrite(Duration.ofHours(1)).build();
+    private static final int MAX_NUMBERS = 100_000;
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final SlidingWindowCounter noticesByNumber =
+            new SlidingWindowCounter(MAX_NOTICES_PER_HOUR, HOUR, MAX_NUMBERS);
+    private final SlidingWindowCounter allNotices;
 
     private final SmsProperties settings;
     private final SmsComposer composer;
@@ -58,6 +60,7 @@ final class SmsChannel implements NotificationChannel, SmsSender, AutoCloseable 
             throw new IllegalArgumentException("chancery.sms.console must be the console's public URL, for links");
         }
         this.settings = settings;
+        this.allNotices = new SlidingWindowCounter(settings.noticesPerHour(), HOUR, 1);
         this.composer = composer;
         this.console = console;
         this.template = HttpRequest.newBuilder(URI.create(settings.url())).timeout(settings.timeout());
@@ -104,16 +107,37 @@ final class SmsChannel implements NotificationChannel, SmsSender, AutoCloseable 
     /** Reports a message that may have gone out as sent, because each repetition would be charged. */
     @Override
     public Outcome sendSecurityNotice(String number, SecurityNotice notice) {
-        // The console still shows it, and the owner of the number has been warned several times within the hour.
-        if (noticesByNumber.get(number, any -> new AtomicInteger()).incrementAndGet() > MAX_NOTICES_PER_HOUR) {
-            return Outcome.REFUSED;
+        Optional<Outcome> overLimit = countNotice(number);
+        if (overLimit.isPresent()) {
+            return overLimit.get();
         }
         Outcome outcome = post(
                 number, composer.securityNotice(notice, console).orElseThrow().text());
         if (outcome == Outcome.RETRY_LATER) {
-            noticesByNumber.invalidate(number); // attempts during an outage must not use up the allowance
+            refundNotice(number); // attempts during an outage must not use up the allowance
         }
         return outcome == Outcome.UNKNOWN ? Outcome.SENT : outcome;
+    }
+
+    /** Returns the outcome of a notice that exceeds a limit, or counts it. */
+    private synchronized Optional<Outcome> countNotice(String number) {
+        Instant now = Instant.now();
+        if (noticesByNumber.retryAfter(number, now).isPresent()) {
+            // The console still shows it, and the owner of the number has been warned several times within the hour.
+            return Optional.of(Outcome.REFUSED);
+        }
+        if (allNotices.retryAfter("", now).isPresent()) {
+            // It only waits, so that an attacker cannot silence the warning to a victim.
+            return Optional.of(log(Outcome.RETRY_LATER, "chancery.sms.notices-per-hour is reached"));
+        }
+        noticesByNumber.increment(number, now);
+        allNotices.increment("", now);
+        return Optional.empty();
+    }
+
+    private synchronized void refundNotice(String number) {
+        noticesByNumber.decrement(number);
+        allNotices.decrement("");
     }
 
     private Outcome post(String address, String text) {

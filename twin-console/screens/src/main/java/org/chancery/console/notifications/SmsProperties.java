@@ -26,6 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param secret the same value, from the environment variable {@code CHANCERY_SMS_SECRET} instead of a file
  * @param countryCode the calling code of the only country to which messages are sent
  * @param codesPerHour the most codes for registration, sign-in and recovery that the cluster sends in an hour
+ * @param noticesPerHour the most security notices that the cluster sends by SMS in an hour; further ones wait
  * @param console the console's public URL, for links; if empty, {@code chancery.mail.console}
  * @param timeout time limit of a request, at most one minute
  */
@@ -41,6 +42,7 @@ public record SmsProperties(
         @DefaultValue("") String secret,
         @DefaultValue("86") int countryCode,
         @DefaultValue("1000") int codesPerHour,
+        @DefaultValue("2000") int noticesPerHour,
         @DefaultValue("") String console,
         @DefaultValue("10s") Duration timeout) {
 
@@ -51,6 +53,7 @@ public record SmsProperties(
         require(url.isEmpty() || isProtected(URI.create(url)), "url must use HTTPS, unless it is on this machine");
         require(secret.isEmpty() || secretFile.isEmpty(), "secret and chancery.sms.secret-file exclude each other");
         require(codesPerHour > 0, "codes-per-hour must be positive");
+        require(noticesPerHour > 0, "notices-per-hour must be positive");
         require(countryCode > 0 && countryCode < 1000, "country-code must have one to three digits");
         require(
                 timeout.isPositive() && timeout.compareTo(Duration.ofMinutes(1)) <= 0,

@@ -51,9 +51,9 @@ public interface AccountService {
     @Permission(Permission.Check.NODE)
     Optional<UserAccount> findByIdentifier(String identifier);
 
-    /** Returns the person id of the account that has an employee's own identity number, even if it is lowered. */
+    /** Returns the person ids of the accounts that have one of an employee's own numbers, even if they are lowered. */
     @Permission(Permission.Check.NODE)
-    Optional<String> findPrivateAccount(String employee);
+    List<String> findPrivateAccounts(String employee);
 
     /** Returns the accounts of staff and workers and those with a pending change, ordered by user name. */
     @Permission(Permission.Check.NODE)

@@ -111,11 +111,16 @@ public record UserAccount(
             return binding.map(IdentityBinding::verifiedSince).orElse(Instant.EPOCH);
         }
 
+        /** Returns whether the profile was {@link #lowered}, and has not been verified since. */
+        public boolean wasLowered() {
+            return verifiedIdentifier.isEmpty() && binding.isPresent();
+        }
+
         /**
          * @throws EngineException.NotPermitted if the profile is {@link #lowered}, since its user may not be its owner
          */
         public void requireNotLowered() {
-            if (verifiedIdentifier.isEmpty() && binding.isPresent()) {
+            if (wasLowered()) {
                 throw new EngineException.NotPermitted("identity.lowered", Map.of());
             }
         }
@@ -190,8 +195,8 @@ public record UserAccount(
      * @param roles empty for an external task worker
      * @param groups candidate groups whose tasks the user may claim
      * @param providerSubject the user's {@code sub} at the identity provider; empty unless the user has linked it
-     * @param employeeIdentifier an employee's own identity number, which keeps them out of the cases of the account
-     *     that is verified with it; may be empty
+     * @param employeeIdentifier the numbers of an employee's own identity documents, separated by commas. They keep
+     *     the employee out of the cases of each account that is verified with one. May be empty.
      */
     public record Access(
             String organisation,
@@ -210,6 +215,14 @@ public record UserAccount(
 
         public Access(String organisation, Set<Role> roles, Set<String> groups, String providerSubject) {
             this(organisation, roles, groups, providerSubject, "");
+        }
+
+        /** Returns each number in {@link #employeeIdentifier}. */
+        public List<String> listEmployeeIdentifiers() {
+            return Stream.of(employeeIdentifier.split("[,，、]"))
+                    .map(String::strip)
+                    .filter(number -> !number.isEmpty())
+                    .toList();
         }
 
         public Access withEmployeeIdentifier(String identifier) {

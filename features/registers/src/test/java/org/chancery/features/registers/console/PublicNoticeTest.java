@@ -201,8 +201,13 @@ class PublicNoticeTest {
         List<Object> written = new ArrayList<>(); // by this thread; the node records roots and totals meanwhile
 
         RequestTraceContext.start("download", written::add);
-        try {
-            assertThat(download("J-1")).contains("%PDF-final");
+        try { // not with download(), which first reads the entry as a registrar: that read is logged
+            assertThat(node.registers().findAttachment(PARCELS, "J-1", 1, "street"))
+                    .isPresent();
+            assertThat(node.registers()
+                            .readAttachment(PARCELS, "J-1", 1, "street")
+                            .map(Content::bytes))
+                    .hasValue("%PDF-final".getBytes(UTF_8));
         } finally {
             RequestTraceContext.end();
         }

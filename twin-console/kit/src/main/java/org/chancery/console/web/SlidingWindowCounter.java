@@ -1,4 +1,4 @@
-package org.chancery.console.security;
+package org.chancery.console.web;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -69,18 +69,18 @@ public final class SlidingWindowCounter {
     }
 
     /** Removes the key's most recent event. */
-    void decrement(String key) {
+    public void decrement(String key) {
         Deque<Instant> times = events.get(key);
         if (times != null) {
             times.pollLast();
         }
     }
 
-    void reset(String key) {
+    public void reset(String key) {
         events.remove(key);
     }
 
-    int size() {
+    public int size() {
         return events.size();
     }
 }
