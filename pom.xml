@@ -52,6 +52,8 @@
     <zstd.version>1.5.7-4</zstd.version>
     <jsqlparser.version>5.4</jsqlparser.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
+    <ofdrw.version>2.3.3</ofdrw.version>
     <lucene.version>10.6.0</lucene.version>
     <jsoup.version>1.22.2</jsoup.version>
     <json-schema.version>3.0.6</json-schema.version>
@@ -229,6 +231,17 @@
         <version>2.21.0</version>
       </dependency>
       <dependency>
+        <!-- 3.0.7 extracts 人 as the radical ⼈ -->
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>pdfbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>xmpbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
         <groupId>io.nayuki</groupId>
         <artifactId>qrcodegen</artifactId>
         <version>1.8.0</version>
@@ -293,6 +306,11 @@
       <dependency>
         <groupId>org.chancery</groupId>
         <artifactId>engine-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.chancery</groupId>
+        <artifactId>engine-printing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -14,6 +14,7 @@
 
   <!-- Each module uses only those above it. -->
   <modules>
+    <module>printing</module>
     <module>api</module>
     <module>spi</module>
     <module>model</module>

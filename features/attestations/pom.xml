@@ -19,6 +19,37 @@
 
   <dependencies>
     <dependency>
+      <!-- OFD and its seals; Apache-2.0. Its converter needs iText (AGPL), and is not used. -->
+      <groupId>org.ofdrw</groupId>
+      <artifactId>ofdrw-sign</artifactId>
+      <version>${ofdrw.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pdfbox</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.ofdrw</groupId>
+      <artifactId>ofdrw-graphics2d</artifactId>
+      <version>${ofdrw.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pdfbox</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.chancery</groupId>
       <artifactId>registers-engine</artifactId>
       <scope>compile</scope>

@@ -21,10 +21,6 @@
       <artifactId>registers-engine</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.nayuki</groupId>
-      <artifactId>qrcodegen</artifactId>
-    </dependency>
-    <dependency>
       <!-- An independent decoder for the QR codes of documents; Apache-2.0 -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>org.chancery</groupId>
+      <artifactId>engine-printing</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.chancery</groupId>
       <artifactId>engine-api</artifactId>
     </dependency>
     <dependency>

@@ -45,8 +45,7 @@ import org.junit.platform.commons.annotation.Testable;
  */
 final class TestTierRules {
 
-    private static final Set<Tool> CHEAP_TOOLS =
-            EnumSet.of(Tool.PROCFS, Tool.CHINESE_FONT, Tool.OPENSSL, Tool.SYSTEMD_ANALYZE);
+    private static final Set<Tool> CHEAP_TOOLS = EnumSet.of(Tool.PROCFS, Tool.OPENSSL, Tool.SYSTEMD_ANALYZE);
     private static final List<Class<? extends Annotation>> LIFECYCLE =
             List.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class);
     private static final List<String> OTHER_WAYS_TO_SKIP = List.of(

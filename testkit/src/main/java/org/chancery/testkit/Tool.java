@@ -62,14 +62,20 @@ public enum Tool {
 
     SYSTEMD_ANALYZE("systemd-analyze", "apt-get install systemd", () -> program("systemd-analyze")),
 
-    /** {@link #path} is the font. PDFBox can embed only fonts with TrueType outlines. */
-    CHINESE_FONT(
-            "a Chinese TrueType font",
-            "apt-get install fonts-droid-fallback",
-            () -> existing(
-                    "/usr/share/fonts/truetype/droid/DroidSansFallbackFull.ttf",
-                    "/usr/share/fonts/google-droid-sans-fonts/DroidSansFallbackFull.ttf",
-                    "/System/Library/Fonts/Supplemental/Arial Unicode.ttf")),
+    /** {@link #path} is the font. It has rare Chinese characters. */
+    RARE_CHARACTER_FONT(
+            "BabelStone Han",
+            "apt-get install fonts-babelstone-han",
+            () -> existing("/usr/share/fonts/truetype/babelstone/BabelStoneHan.ttf")),
+
+    /** {@link #path} is the font. */
+    UYGHUR_FONT(
+            "UKIJ Tuz",
+            "apt-get install fonts-ukij-uyghur",
+            () -> existing("/usr/share/fonts/truetype/fonts-ukij-uyghur/UKIJTuz.ttf")),
+
+    /** {@link #path} is {@code pdfsig}; {@code pdftotext} is beside it. */
+    POPPLER("Poppler's tools", "apt-get install poppler-utils", () -> program("pdfsig")),
 
     /** {@link #path} is {@code /proc}. */
     PROCFS(

@@ -13,14 +13,16 @@ import org.chancery.engine.api.document.VirusScanner;
 import org.chancery.engine.api.node.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /** Beans for documents, comments and drafts. */
 @Configuration(proxyBeanMethods = false)
 class DocumentConfiguration {
 
     @Bean
-    DocumentPolicy documentPolicy(DocumentProperties properties, Optional<VirusScanner> customScanner) {
-        return properties.toRules(customScanner);
+    DocumentPolicy documentPolicy(
+            DocumentProperties properties, Optional<VirusScanner> customScanner, Environment settings) {
+        return properties.toRules(customScanner, settings.getProperty("chancery.documentation.font", ""));
     }
 
     @Bean

@@ -61,7 +61,12 @@ public final class DocumentFixture implements AutoCloseable {
 
     private void start() {
         DocumentPolicy rules = new DocumentPolicy(
-                MAX_DOCUMENT_BYTES, 3, Set.of(Type.PDF, Type.OFD), Optional.of(DocumentFixture::scan), QUOTA);
+                MAX_DOCUMENT_BYTES,
+                3,
+                Set.of(Type.PDF, Type.OFD),
+                Optional.of(DocumentFixture::scan),
+                QUOTA,
+                List.of());
         EngineConfig config = new EngineConfig(
                 "engine-1", node.databaseConfig(), new OffsetClock(), List.of(SERVICE), LicenceBundles.checks(), true);
         engine = EngineNode.start(config.withDocumentPolicy(rules), node.ledger, node.keys);

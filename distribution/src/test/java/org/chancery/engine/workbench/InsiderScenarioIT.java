@@ -19,6 +19,7 @@ import org.chancery.engine.api.admin.ProcessAdminService;
 import org.chancery.engine.api.admin.ProcessAdminService.Modification;
 import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.sandbox.SandboxEngine;
 import org.chancery.engine.scenario.ScenarioCase;
 import org.chancery.engine.scenario.ScenarioEnvironment;
@@ -225,7 +226,12 @@ class InsiderScenarioIT {
                                         .models()
                                         .outline(definition)
                                         .assurance()
-                                        .needsIdentity())
+                                        .needsIdentity()
+                                || environment.models().services().stream()
+                                        .filter(service ->
+                                                service.definitionId().equals(definition))
+                                        .map(ModelService.Service::applicants)
+                                        .anyMatch(rule -> !rule.allowsPeople() && !rule.allowsCompanies()))
                         .as("%s must refuse a self-registered account", definition)
                         .isTrue();
             }

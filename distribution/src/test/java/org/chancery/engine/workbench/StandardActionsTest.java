@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,9 @@ import org.chancery.engine.api.document.DocumentService.Comment;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.notification.NotificationService;
+import org.chancery.engine.api.printing.DocumentContent;
+import org.chancery.engine.api.printing.PrintService;
+import org.chancery.engine.api.printing.PrintService.LetterKind;
 import org.chancery.engine.api.sla.SlaService;
 import org.chancery.engine.api.task.StandardAction;
 import org.chancery.engine.api.task.StandardActionService;
@@ -478,6 +482,45 @@ class StandardActionsTest {
         assertThat(actions.options(LI, seal).actions()).isEmpty();
         assertRefused("task.action-unavailable", () -> actions.sendBack(LI, seal, "sign", "Again"));
         assertRefused("task.no-messages", () -> actions.sendMessage(APPLICANT, number, "", "Hello"));
+    }
+
+    @Test
+    void applicantAloneGetsALetterForEachFormalStep() {
+        PrintService printing = engine.service(PrintService.class);
+        actions.askApplicant(LI, claim(LI), "Send the lease");
+
+        assertThat(printing.listLetters(APPLICANT, number))
+                .extracting(PrintService.Letter::kind)
+                .containsExactly(LetterKind.RECEIPT, LetterKind.ACCEPTANCE, LetterKind.CORRECTIONS);
+        DocumentContent request = printing.readLetter(APPLICANT, number, 3);
+        assertThat(request.department()).isEqualTo("amr");
+        assertThat(request.fields())
+                .extracting(DocumentContent.Field::value)
+                .containsExactly(Optional.of("Send the lease"));
+        assertThat(request.letter().orElseThrow().due()).contains(LocalDate.parse("2026-11-30"));
+        assertThat(printing.readLetter(APPLICANT, number, 2)
+                        .letter()
+                        .orElseThrow()
+                        .due())
+                .contains(LocalDate.parse("2026-12-07"));
+        assertThat(printing.listLetters(LI, number)).isEmpty();
+        assertThatThrownBy(() -> printing.readLetter(LI, number, 3)).isInstanceOf(EngineException.NotFound.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "letter-refusal.html, {{aplicantName}}, print.unknown-field",
+        "letter.html, <img src='/etc/passwd'>, print.FORBIDDEN",
+        "permit.html, a, print.unused"
+    })
+    void packWithAFaultyTemplateIsRefused(String file, String template, String code) {
+        assertThatThrownBy(() -> SANDBOX.engine.reset(PACK.with(Map.of(file, template))))
+                .isInstanceOfSatisfying(
+                        EngineException.ModelRefused.class,
+                        refused -> assertThat(refused.findings())
+                                .extracting(finding -> finding.resource() + " " + finding.code())
+                                .containsExactly(file + " " + code));
+        apply();
     }
 
     @Test

@@ -1,14 +1,21 @@
 package org.chancery.cli;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import org.chancery.audit.VerifyCommand;
 import org.chancery.audit.VerifyOption;
 import org.chancery.terminal.CliTerminal;
+import org.chancery.terminal.ExitCodes;
+import org.chancery.terminal.SealedFileReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -20,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify",
         description = {
-            "Verify a receipt, extract, proof page, case certificate or conformance statement offline.",
+            "Verify a sealed PDF, receipt, extract, proof page, case certificate or conformance statement offline.",
             "Several files are cross-checked, since a later record can supersede a case's status."
         },
         exitCodeList = {
@@ -57,7 +64,7 @@ final class VerifySubcommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if (files == null) {
             throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FILE'");
         }
@@ -65,6 +72,37 @@ final class VerifySubcommand implements Callable<Integer> {
         for (VerifyOption option : VerifyOption.values()) {
             values.put(option, spec.findOption(option.flag()).stringValues());
         }
-        return new VerifyCommand(terminal.locale(), terminal.out(), terminal.err()).run(Path.of(""), files, values);
+        if (files.size() == 1 && new File(files.getFirst()).isFile()) {
+            for (SealedFileReader reader : ServiceLoader.load(SealedFileReader.class)) {
+                Optional<SealedFileReader.Verdict> verdict = reader.read(Path.of(files.getFirst()), terminal);
+                if (verdict.isPresent()) {
+                    return verifySealed(verdict.get(), values);
+                }
+            }
+        }
+        return verify(files, values);
+    }
+
+    private int verifySealed(SealedFileReader.Verdict verdict, Map<VerifyOption, List<String>> values)
+            throws IOException {
+        if (verdict.receipt().isEmpty()) {
+            terminal.out().println(verdict.summary());
+            return ExitCodes.NEGATIVE;
+        }
+        Path receipt = Files.createTempFile("chancery-", ".receipt");
+        try {
+            int code =
+                    verify(List.of(Files.write(receipt, verdict.receipt().get()).toString()), values);
+            if (code == ExitCodes.OK) {
+                terminal.out().println("\n" + verdict.summary());
+            }
+            return code;
+        } finally {
+            Files.delete(receipt);
+        }
+    }
+
+    private int verify(List<String> names, Map<VerifyOption, List<String>> values) {
+        return new VerifyCommand(terminal.locale(), terminal.out(), terminal.err()).run(Path.of(""), names, values);
     }
 }

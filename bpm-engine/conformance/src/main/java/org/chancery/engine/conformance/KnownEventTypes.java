@@ -27,7 +27,7 @@ public final class KnownEventTypes {
             message-delivered message-returned nodes-proposed nodes-declined nodes-confirmed key-added key-retired
             key-compromised group-key-renewed voter-key-renewed node-key schema-created schema-changed state-hashed
             rows-restored changed party-joined invitation-replaced subject-erasure-requested subject-erasure-declined
-            recused reopened applied-again
+            recused reopened applied-again document-delayed documents-ready
             subject-erasure-confirmed subject-erased application-withdrawn filed-on-behalf legal-hold-placed
             legal-hold-released service-times-published""";
 

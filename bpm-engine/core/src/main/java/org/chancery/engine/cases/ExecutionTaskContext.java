@@ -16,6 +16,7 @@ import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.api.sla.SlaPolicy;
 import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.documents.DocumentContentReader;
+import org.chancery.engine.fonts.FontIncidentStore;
 import org.chancery.engine.operaton.CommandTransactionRunner;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.PersonalFieldRepository;
@@ -68,6 +69,11 @@ public final class ExecutionTaskContext implements ServiceTaskContext {
         ShardReplica replica = shard.replica();
         return new DocumentContentReader(keys, replica.ledger(), replica.privatePartReader())
                 .findNewest(connection, caseNumber(), attachedBy);
+    }
+
+    @Override
+    public void checkPrintable(String name, String text, Set<String> subjects) {
+        new FontIncidentStore(connection, keys, config).open(caseNumber(), name, text, subjects);
     }
 
     @Override

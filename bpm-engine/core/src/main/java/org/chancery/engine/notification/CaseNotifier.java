@@ -72,6 +72,16 @@ final class CaseNotifier {
         notify(file.applicant(), kind, findMostUrgent(file.applicant()));
     }
 
+    /** Tells the applicant and the parties something that is no change of the case's state. */
+    void notifyParticipants(Kind kind) {
+        if (!file.isExOfficio()) {
+            Stream.concat(
+                            Stream.of(file.applicant()),
+                            new PartyRepository(connection).findJoined(file.number()).values().stream())
+                    .forEach(person -> notify(person, kind, Optional.empty()));
+        }
+    }
+
     /** Sends the reminders that are due, and drops those whose action has ended or moved. */
     void remind() {
         for (ToldAction due : notifications.takeDueReminders(file.number(), now)) {

@@ -88,6 +88,7 @@ record NotificationRepository(Connection connection) {
         return Jdbc.first(
                         connection,
                         "select * from CH_NOTIFICATION where CASE_NUMBER_ = ? and TEXT_EN_ is null"
+                                + " and KIND_ not in ('DOCUMENT_DELAYED', 'DOCUMENT_READY')"
                                 + " and APPLICANT_ = (select c.APPLICANT_ from CH_CASE c where c.NUMBER_ = CASE_NUMBER_)"
                                 + " order by NUMBER_ desc fetch first 1 rows only",
                         row -> new NotifiedState(

@@ -80,6 +80,17 @@ public final class NotificationsModule implements ServiceExtension, CaseExtensio
                 .notifyApplicant(NotificationService.Kind.MESSAGE);
     }
 
+    @Override
+    public void onDocumentDelay(String caseNumber, boolean waits, InstantSource clock) {
+        new CaseNotifier(
+                        CommandTransactionRunner.connection(),
+                        TaskAuthorizationSession.files(),
+                        caseNumber,
+                        clock.instant())
+                .notifyParticipants(
+                        waits ? NotificationService.Kind.DOCUMENT_DELAYED : NotificationService.Kind.DOCUMENT_READY);
+    }
+
     /** Copies the applicant's chosen addresses to the new case's shard, if it lacks them. */
     @Override
     public void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {

@@ -120,6 +120,7 @@ public final class ModelRuleChecker {
                 case "dmn" -> readModel(name, content, decisions, findings);
                 case "form" -> formFiles.add(name);
                 case "properties" -> findings.addAll(TextResourceParser.check(name, content));
+                case "html" -> {} // the printing module checks templates
                 default -> {
                     if (!ModelFiles.isMetadata(name) && !ModelFiles.isDeclaration(name)) {
                         findings.add(new Finding(name, "", "model.file-type", Map.of()));

@@ -14,11 +14,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.EngineException.ModelRefused;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelRevisionRef;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.printing.DocumentContent;
 import org.chancery.engine.api.workbench.ScenarioService;
 import org.chancery.engine.deployment.DefaultModelService;
 import org.chancery.engine.sandbox.SandboxEngine;
@@ -149,6 +151,17 @@ public final class DefaultScenarioService implements ScenarioService {
     @Override
     public Playback record(Actor actor, ModelFiles files, String text, Move action, String languageTag) {
         return runInteractive(files, text, Optional.of(action), languageTag);
+    }
+
+    @Override
+    public List<DocumentContent> listDocuments(Actor actor, ModelFiles files, String text) {
+        SandboxScenarioRun.TestSubject subject = testSubject(files);
+        return inSandbox(
+                        otherDeployments(subject),
+                        subject,
+                        run -> run.listDocuments(text),
+                        failure -> Optional.<List<DocumentContent>>empty())
+                .orElseThrow(() -> new EngineException.NotPermitted("print.scenario-failed", Map.of()));
     }
 
     private Playback runInteractive(ModelFiles files, String text, Optional<Move> action, String languageTag) {

@@ -12,6 +12,8 @@ import org.chancery.engine.api.EngineException.ModelRefused;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelService;
+import org.chancery.engine.api.module.EngineModules;
+import org.chancery.engine.api.printing.DocumentContent;
 import org.chancery.engine.api.sla.BusinessCalendar;
 import org.chancery.engine.api.workbench.ScenarioService.Coverage;
 import org.chancery.engine.api.workbench.ScenarioService.Failure;
@@ -20,6 +22,8 @@ import org.chancery.engine.api.workbench.ScenarioService.Playback;
 import org.chancery.engine.api.workbench.ScenarioService.Position;
 import org.chancery.engine.api.workbench.ScenarioService.Result;
 import org.chancery.engine.sandbox.SandboxEngine;
+import org.chancery.engine.spi.scenario.ScenarioContext;
+import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.chancery.engine.spi.scenario.ScenarioStepException;
 
 /** Runs one scenario in a sandbox engine in which the files are deployed. */
@@ -76,6 +80,20 @@ final class SandboxScenarioRun {
         long start = System.nanoTime();
         Optional<Failure> failure = run(scenario);
         return new Result(file, failure, covered(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+    }
+
+    /** Returns empty if the scenario fails. */
+    Optional<List<DocumentContent>> listDocuments(String text) {
+        if (run(new ScenarioScript(text)).isPresent()) {
+            return Optional.empty();
+        }
+        ScenarioContext scenario = new DriverScenarioContext(interpreter.driver(), interpreter.service());
+        List<DocumentContent> documents = new ArrayList<>();
+        for (int number = 1; number <= interpreter.driver().countCases(); number++) {
+            interpreter.driver().selectCase(number);
+            EngineModules.enabled(ScenarioExtension.class).forEach(module -> documents.addAll(module.listDocuments(scenario)));
+        }
+        return Optional.of(documents);
     }
 
     private Coverage covered() {

@@ -81,6 +81,10 @@ public final class ScenarioDriver {
         return cases.isEmpty() ? Optional.empty() : Optional.of(cases.get(current));
     }
 
+    int countCases() {
+        return cases.size();
+    }
+
     /** @param number the 1-based case number within the scenario */
     void selectCase(int number) {
         if (number < 1 || number > cases.size()) {

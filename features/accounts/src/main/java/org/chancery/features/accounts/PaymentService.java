@@ -23,6 +23,11 @@ public interface PaymentService {
     @AllowsAgents
     List<Payment> list(Actor actor, String caseNumber);
 
+    /** Returns the receipts for those of a case's paid requests that the user owed. */
+    @Permission(Permission.Check.OBJECT)
+    @AllowsAgents
+    List<PaymentReceipt> listReceipts(Actor actor, String caseNumber);
+
     /** Returns up to 250 of a book's orders that no statement has confirmed, oldest first, for staff who may read it. */
     @Permission(Permission.Check.OBJECT)
     List<Payment> unconfirmed(Actor actor, String book);
@@ -110,6 +115,12 @@ public interface PaymentService {
             String purpose,
             BankParty office,
             Instant at) {}
+
+    /**
+     * @param payer the person id of the one who owed it
+     * @param department the book's custodian
+     */
+    record PaymentReceipt(Payment payment, String payer, String department) {}
 
     enum Problem {
         /** A credit that quotes no reference of this book. */

@@ -11,6 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param pkcs11 A configuration file of SunPKCS11, if the seals are in a token instead.
  * @param passwordFile A file with the key store's password, or the token's PIN.
  * @param timeStampUrl An RFC 3161 time stamp authority. Default: this node's clock, signed with the seal `tsa`.
+ * @param sealPictures A directory with the registered picture of each department's seal, as `CODE.png` of up to 100 KB. Default: a drawn seal with the department's name.
  */
 @ConfigurationProperties("chancery.attestations")
 public record AttestationProperties(
@@ -18,4 +19,5 @@ public record AttestationProperties(
         @DefaultValue("") String keyStore,
         @DefaultValue("") String pkcs11,
         @DefaultValue("") String passwordFile,
-        @DefaultValue("") String timeStampUrl) {}
+        @DefaultValue("") String timeStampUrl,
+        @DefaultValue("") String sealPictures) {}

@@ -6,18 +6,19 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 
-/** Records exported dossiers in the main ledger, so that a seal alone cannot make one. Thread-safe. */
+/** Records exported dossiers and sealed PDF files in the main ledger, so that a seal alone cannot make one. Thread-safe. */
 public interface DossierRecordService {
 
     /**
-     * @param certificate the SHA-256 of the certificate that will seal the dossier, in base64url
-     * @param content the {@linkplain Dossier#digest digest} of its files
+     * @param event {@link Dossier#EVENT} or {@code file-sealed}
+     * @param certificate the SHA-256 of the certificate that will seal it, in base64url
+     * @param content the {@linkplain Dossier#digest digest} of a dossier's files, or the SHA-256 of the unsigned PDF
      * @return the record's id
      * @throws EngineException.NotPermitted if the user has exported too many in the last hour
      */
     @Permission(NODE)
     @Command("dossiers.record")
-    String record(Actor exporter, String certificate, String content);
+    String record(Actor exporter, String event, String certificate, String content);
 
     /** Returns a record's receipt. Waits a few seconds for the witnesses. */
     @Permission(NODE)

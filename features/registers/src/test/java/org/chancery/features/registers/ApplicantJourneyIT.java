@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An applicant picks a register entry in a form, and downloads a certificate that somebody else scans. */
-@Requires({Tool.CHROMIUM, Tool.NODE, Tool.CHINESE_FONT})
+@Requires({Tool.CHROMIUM, Tool.NODE})
 @Tag(Suite.BROWSER)
 class ApplicantJourneyIT {
 

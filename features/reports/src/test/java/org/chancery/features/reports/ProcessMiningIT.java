@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests bottlenecks, variants, event logs and documentation for business registration. The logs are saved in
  * {@code target/logs}.
  */
-@Requires({Tool.CHROMIUM, Tool.CHINESE_FONT, Tool.NODE})
+@Requires({Tool.CHROMIUM, Tool.NODE})
 @Tag(Suite.BROWSER)
 class ProcessMiningIT {
 

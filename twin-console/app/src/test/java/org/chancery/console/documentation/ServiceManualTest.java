@@ -16,10 +16,9 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelRevisionRef;
+import org.chancery.printing.FontSet;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.rules.TestCalendar;
-import org.chancery.testkit.Requires;
-import org.chancery.testkit.Tool;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
@@ -77,7 +76,6 @@ class ServiceManualTest {
     }
 
     @Test
-    @Requires(Tool.CHINESE_FONT)
     void everyPageOfThePdfHasVersionAndHashAndADraftSaysThatItIsOne() throws IOException {
         List<String> english = pages(manual(VERSION, REGISTRATION, MessageBundles.ENGLISH), "est-en.pdf");
         assertThat(english)
@@ -96,14 +94,6 @@ class ServiceManualTest {
     }
 
     @Test
-    void withoutAFontForChineseThereIsNoPdfFullOfGaps() {
-        assertThatThrownBy(() -> ManualPdfRenderer.render(
-                        manual(VERSION, REGISTRATION, MessageBundles.CHINESE), List.of(Path.of("pom.xml"))))
-                .hasMessageEndingWith("NO_FONT");
-    }
-
-    @Test
-    @Requires(Tool.CHINESE_FONT)
     void modelTextIsEscapedAndNothingIsFetched() throws IOException {
         String attack = "</style></svg><script>alert(1)</script><img src=\"file:///etc/passwd\">";
         String escaped = attack.replace("<", "&lt;").replace("\"", "&quot;");
@@ -153,7 +143,7 @@ class ServiceManualTest {
     }
 
     private static List<String> pages(ServiceManual manual, String name) throws IOException {
-        byte[] pdf = ManualPdfRenderer.render(manual, PdfFontSet.SYSTEM_FONTS);
+        byte[] pdf = ManualPdfRenderer.render(manual, FontSet.BUNDLED);
         Files.write(outputFile(name), pdf);
         List<String> pages = new ArrayList<>();
         try (PDDocument document = Loader.loadPDF(pdf)) {

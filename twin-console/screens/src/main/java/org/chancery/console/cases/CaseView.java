@@ -20,6 +20,7 @@ import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.documents.DocumentPanelFactory;
 import org.chancery.console.erasures.ApplicantErasurePanel;
 import org.chancery.console.form.CaseFieldsPanel;
+import org.chancery.console.print.PrintoutFactory;
 import org.chancery.console.privacy.ErasureFormatter;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.CaseWording;
@@ -82,6 +83,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
     private final CaseFieldsPanel fields;
     private final transient DocumentPanelFactory documentPanels;
     private final CaseOutcomePanel outcome;
+    private final LetterPanel letters;
     private final NextActionPanel nextActions;
     private final CaseActionPanel actions;
     private final CaseStepTracker tracker;
@@ -111,6 +113,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
             ErasureFormatter erasures,
             SlaPanelFactory slaPanels,
             DocumentPanelFactory documentPanels,
+            PrintoutFactory printouts,
             UiChangeBroadcaster live,
             List<ConsoleModule> modules) {
         super("case.title");
@@ -134,13 +137,14 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         addClassNames("wide", "case-page");
         RouterLink back = Widgets.styled(new RouterLink(t("case.back"), CaseListView.class), "back");
         outcome = new CaseOutcomePanel(texts, modulePanels(Placement.OUTCOME));
+        letters = new LetterPanel(engine, printouts);
         nextActions = new NextActionPanel(messages, texts, time);
         actions = new CaseActionPanel(texts, time);
         tracker = new CaseStepTracker(texts);
         proofs.add(new Section(certificationPanel), proofPage, modulePanels(Placement.PROOF));
         Section progress = Widgets.styled(new Section(new H2(t("case.where")), tracker, clock), "case-progress");
         add(back, historyBanner, header, nextActions, outcome, actions, modulePanels(Placement.ACTIONS), progress);
-        add(modulePanels(Placement.BODY), tabArea);
+        add(letters, modulePanels(Placement.BODY), tabArea);
         live.subscribe(this, this::refreshWhileVisible);
     }
 
@@ -260,6 +264,7 @@ public class CaseView extends AbstractConsoleView implements HasUrlParameter<Str
         BpmnElementClassifier elements =
                 BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
         outcome.show(view);
+        letters.show(view, now.at() == NOW);
         boolean asked =
                 !now.nextActions().isEmpty() || modulePanels.stream().anyMatch(ConsoleModule.CasePanel::asksForAction);
         actions.show(view, now.userTasks(), now.at() == NOW, asked);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
 import org.chancery.console.documents.DocumentChecklistPanel;
 import org.chancery.console.form.CaseFieldsPanel;
@@ -36,6 +37,7 @@ import org.chancery.engine.api.cases.CaseService.Field;
 import org.chancery.engine.api.model.ServiceOutline;
 import org.chancery.engine.api.model.ServiceOutline.Source;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.api.printing.PrintService;
 import org.chancery.engine.api.task.UserTaskService;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -92,12 +94,30 @@ public class TaskSummaryPanel extends Div {
         view.ifPresent(root -> texts.get(root.definitionId(), getLocale()).forEach(labels::putIfAbsent));
         this.values = new FieldValueFormatter(labels, this::getTranslation);
         form.readOnlyKeys().forEach(key -> putFormValue(key, detail.values().get(key)));
+        warnOfMissingFonts(engine.service(PrintService.class));
         fields.keySet().removeAll(form.inputKeys());
         fields.keySet().removeAll(checklist.fields());
         add(checklist);
         List<String> hidden = addFields(view);
         addDecisions(findings, steps);
         render(findings, hidden);
+    }
+
+    /** Tells a clerk, before they decide, that a document with one of these values would have to wait. */
+    private void warnOfMissingFonts(PrintService printing) {
+        if (CurrentUser.actor().belongsToPublic()) {
+            return;
+        }
+        String missing = printing.findMissingCharacters(fields.values().stream()
+                .flatMap(List::stream)
+                .flatMap(field -> field.value().stream())
+                .collect(Collectors.joining(" ")));
+        if (!missing.isEmpty()) {
+            add(Widgets.styled(
+                    MessageBanner.note(
+                            getTranslation("summary.no-font"), getTranslation("summary.no-font.text", missing)),
+                    "missing-font"));
+        }
     }
 
     /** The form's value wins over the case's, because it may be local to the task. */

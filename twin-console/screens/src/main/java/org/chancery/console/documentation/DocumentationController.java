@@ -14,6 +14,7 @@ import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.model.ModelRevisionRef;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.workbench.DraftService;
+import org.chancery.printing.FontSet;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -33,15 +34,13 @@ class DocumentationController {
 
     private final Engine engine;
     private final MessageBundles texts;
-    private final DocumentationProperties settings;
 
     /** Renders one document at a time, so that case processing is not slowed down. */
     private final Semaphore renderPermit = new Semaphore(1, true);
 
-    DocumentationController(Engine engine, MessageBundles texts, DocumentationProperties settings) {
+    DocumentationController(Engine engine, MessageBundles texts) {
         this.engine = engine;
         this.texts = texts;
-        this.settings = settings;
     }
 
     @GetMapping("/documentation/{named}.{format:html|pdf}")
@@ -90,7 +89,7 @@ class DocumentationController {
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_PDF)
                 .header(HttpHeaders.CONTENT_DISPOSITION, inline.toString())
-                .body(ManualPdfRenderer.render(manual, settings.fonts()));
+                .body(ManualPdfRenderer.render(manual, FontSet.BUNDLED));
     }
 
     /** The text is escaped; as a second defence, the content security policy blocks all scripts and requests. */

@@ -5,7 +5,6 @@ final class DocumentationException extends RuntimeException {
 
     enum Reason {
         TOO_LARGE,
-        NO_FONT,
         BUSY
     }
 

@@ -6,14 +6,13 @@ import com.openhtmltopdf.util.XRLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.font.PDType0Font;
 import org.apache.pdfbox.pdmodel.interactive.documentnavigation.outline.PDOutlineItem;
+import org.chancery.printing.FontSet;
 import org.jsoup.helper.W3CDom;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
@@ -30,15 +29,8 @@ final class ManualPdfRenderer {
 
     private ManualPdfRenderer() {}
 
-    /**
-     * @param fonts see {@link PdfFontSet}
-     * @throws DocumentationException if the manual contains Chinese and no font supports it
-     */
-    static byte[] render(ServiceManual manual, List<Path> fonts) {
+    static byte[] render(ServiceManual manual, FontSet fonts) {
         try (PdfFontSet fontSet = new PdfFontSet(fonts)) {
-            if (!fontSet.hasChinese() && hasChinese(manual)) {
-                throw new DocumentationException(DocumentationException.Reason.NO_FONT);
-            }
             try (PDDocument document = Loader.loadPDF(typeset(withBookmarks(manual.document), fontSet))) {
                 addDiagramsAndFooters(document, manual, new PdfPageWriter(document, fontSet));
                 ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -50,21 +42,13 @@ final class ManualPdfRenderer {
         }
     }
 
-    private static boolean hasChinese(ServiceManual manual) {
-        String labels = manual.diagramPages.stream()
-                .flatMap(diagramPage -> diagramPage.primitives().stream())
-                .map(primitive -> primitive instanceof GraphicPrimitive.Label label ? label.text() : "")
-                .collect(Collectors.joining());
-        return (manual.document.text() + labels).codePoints().anyMatch(Character::isIdeographic);
-    }
-
-    static byte[] typeset(Document page, PdfFontSet fontSet) throws IOException {
+    private static byte[] typeset(Document page, PdfFontSet fontSet) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (PDDocument document = new PDDocument()) {
             PdfRendererBuilder builder = new PdfRendererBuilder();
             List<PDType0Font> fonts = fontSet.embedIn(document);
             builder.useFont(new PDFontSupplier(fonts.getFirst()), "Liberation Sans");
-            fonts.stream().skip(1).forEach(font -> builder.useFont(new PDFontSupplier(font), "Noto Sans CJK SC"));
+            builder.useFont(new PDFontSupplier(fonts.get(1)), "Noto Sans CJK SC"); // the name that the styles use
             builder.usePDDocument(document)
                     .useReplacementText(String.valueOf(MISSING_GLYPH))
                     .useUriResolver((base, uri) -> null) // never fetch external resources

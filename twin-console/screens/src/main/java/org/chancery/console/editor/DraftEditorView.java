@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.chancery.console.print.DocumentPrinter;
+import org.chancery.console.print.PrintoutFactory;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.console.shell.Widgets;
 import org.chancery.console.workbench.AbstractDraftView;
@@ -22,6 +24,7 @@ import org.chancery.console.workbench.DraftSession;
 import org.chancery.console.workbench.DraftTab;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.printing.PageTemplate;
 
 /** Edits a draft's files, one at a time. The URL may select a {@code file} and an {@code element} in it. */
 @Route("workbench/edit")
@@ -38,14 +41,19 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
 
     private transient DraftSession currentDraft;
     private transient EditorState state;
+    private final transient PrintoutFactory printouts;
+    private final transient DocumentPrinter printer;
     private DraftFileEditor editor;
+    private DocumentTemplatePanel template;
     private boolean flushed;
 
     /** @param element the element in the URL, not any later selection */
     private record EditorState(String draft, String selectedFile, String element, boolean editable) {}
 
-    public DraftEditorView(WorkbenchContext context) {
+    public DraftEditorView(WorkbenchContext context, PrintoutFactory printouts, DocumentPrinter printer) {
         super(DraftTab.EDIT, context);
+        this.printouts = printouts;
+        this.printer = printer;
         autosave = new AutosavePanel(context, this::onSaved, this::reopen);
         findings = new EditorFindingList(context, this::select, this::updateMarkers);
         comments = new DraftCommentList(context, this::tryExecute, this::select, this::updateMarkers);
@@ -75,8 +83,8 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
                 || !before.draft().equals(requested.draft())
                 || !before.selectedFile().equals(requested.selectedFile())) {
             createEditor();
-        } else if ((stale || before.editable() != requested.editable()) && editor != null) {
-            editor.flush(this::reopen); // retain the latest input, even if saving it is rejected
+        } else if (stale || before.editable() != requested.editable()) {
+            afterFlush(this::reopen); // retain the latest input, even if saving it is rejected
         }
         if (!requested.element().isEmpty()
                 && (before == null || !before.element().equals(requested.element()))) {
@@ -110,7 +118,19 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
     private void createEditor() {
         frame.removeAll();
         editor = FileEditorFactory.create(state.selectedFile(), context).orElse(null);
-        if (editor == null) {
+        String file = state.selectedFile();
+        template = file.endsWith(PageTemplate.SUFFIX)
+                ? new DocumentTemplatePanel(
+                        context,
+                        printouts,
+                        printer,
+                        autosave::filesForEditor,
+                        file,
+                        text -> autosave.save(Map.of(file, text)))
+                : null;
+        if (template != null) {
+            frame.add(template);
+        } else if (editor == null) {
             frame.add(Widgets.styled(new Paragraph(t("edit.no-editor")), "empty"));
         } else {
             editor.addClassName("file-editor");
@@ -134,6 +154,9 @@ public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObs
                     comments.setTarget(element);
                 }
             });
+        }
+        if (template != null) {
+            template.open(currentDraft);
         }
         findings.check(currentDraft, state.selectedFile());
         comments.show(currentDraft, state.selectedFile());

@@ -9,9 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
+import org.chancery.printing.PageTemplate;
 
 /**
  * A type of file that can be added to a draft, with its initial content. The file's name is also its key.
@@ -90,6 +92,11 @@ record DraftFileTemplate(String id, String suffix, String text) {
             </bpmn:definitions>
             """);
 
+    private static final List<DraftFileTemplate> DOCUMENTS = Stream.of("certificate", "letter")
+            .map(name -> new DraftFileTemplate(
+                    name, PageTemplate.SUFFIX, PageTemplate.readBuiltIn(name).replace("%", "%%")))
+            .toList();
+
     private static DraftFileTemplate table(String id, String outputAndRules) {
         return new DraftFileTemplate(id, ".dmn", TABLE.replace("OUTPUT_AND_RULES", outputAndRules.indent(6)));
     }
@@ -97,6 +104,7 @@ record DraftFileTemplate(String id, String suffix, String text) {
     /** Returns the console's own types, then the declarations for which a module has a template. */
     static List<DraftFileTemplate> all() {
         List<DraftFileTemplate> all = new ArrayList<>(List.of(FORM, DECISION, FEE, PROCESS));
+        all.addAll(DOCUMENTS);
         for (String suffix : EngineModules.collect(EngineModule::declarationSuffixes)) {
             read(suffix).ifPresent(text -> all.add(new DraftFileTemplate(suffix, suffix, text)));
         }

@@ -17,11 +17,12 @@ import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.HtmlSelect;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.Widgets;
+import org.chancery.printing.PageTemplate;
 
 /** The toolbar above the editor: selects, adds and removes files, and shows the save status. */
 class EditorToolbar extends Div {
 
-    private static final List<String> SUFFIXES = List.of(".bpmn", ".dmn", ".form", ".properties");
+    private static final List<String> SUFFIXES = List.of(".bpmn", ".dmn", ".form", ".html", ".properties");
 
     private final transient Consumer<String> onSelect;
     private final transient BiConsumer<DraftFileTemplate, String> onAdd;
@@ -86,7 +87,11 @@ class EditorToolbar extends Div {
             templates.put(kind.id(), kind);
             kinds.put(
                     kind.id(),
-                    kind == DraftFileTemplate.FEE ? getTranslation("edit.add.fee") : kindLabel(kind.suffix()));
+                    kind == DraftFileTemplate.FEE
+                            ? getTranslation("edit.add.fee")
+                            : kind.suffix().equals(PageTemplate.SUFFIX)
+                                    ? getTranslation("edit.add." + kind.id())
+                                    : kindLabel(kind.suffix()));
         }
         HtmlSelect kind = new HtmlSelect(kinds);
         kind.setId("new-kind");

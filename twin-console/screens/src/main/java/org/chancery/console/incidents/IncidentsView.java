@@ -15,11 +15,13 @@ import org.chancery.console.account.CurrentUser;
 import org.chancery.console.batches.ProcessAdminContext;
 import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.admin.ProcessAdminService.Cause;
 import org.chancery.engine.api.node.ShardRegistry;
+import org.chancery.engine.api.printing.PrintService;
 
 /** Lists incidents grouped by cause, or shows the cause given in the URL. */
 @Route("incidents")
@@ -27,14 +29,16 @@ import org.chancery.engine.api.node.ShardRegistry;
 public class IncidentsView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private final transient ProcessAdminContext context;
+    private final transient ShardRegistry shards;
     private final Div header = new Div();
     private final Div content = new Div();
     private transient Runnable refresh = () -> {};
-    private transient Optional<List<Cause>> rendered = Optional.empty();
+    private transient Optional<List<?>> rendered = Optional.empty();
 
     public IncidentsView(ProcessAdminContext context, ShardRegistry shards, UiChangeBroadcaster live) {
         super("incidents.title");
         this.context = context;
+        this.shards = shards;
         addClassNames("wide", "workshop");
         add(header, new UnavailableShardsBanner(shards, live), content);
         live.subscribe(this, () -> refresh.run());
@@ -66,13 +70,21 @@ public class IncidentsView extends AbstractConsoleView implements BeforeEnterObs
 
     private void refreshList() {
         List<Cause> causes = context.adminService().causes(CurrentUser.actor());
-        if (rendered.equals(Optional.of(causes))) {
+        List<PrintService.FontIncident> fonts = shards.engines().stream()
+                .flatMap(shard -> shard.service(PrintService.class).listIncidents(CurrentUser.actor()).stream())
+                .toList();
+        if (rendered.equals(Optional.of(List.of(causes, fonts)))) {
             return;
         }
-        rendered = Optional.of(causes);
+        rendered = Optional.of(List.of(causes, fonts));
         content.removeAll();
+        fonts.forEach(font -> content.add(MessageBanner.problem(
+                t("incidents.font", font.documents()),
+                t("incidents.font.text", font.characters(), context.time().dateTime(font.since(), getLocale())))));
         if (causes.isEmpty()) {
-            content.add(Widgets.emptyState(t("incidents.none")));
+            if (fonts.isEmpty()) {
+                content.add(Widgets.emptyState(t("incidents.none")));
+            }
             return;
         }
         DataTable rows = DataTable.translated(

@@ -24,7 +24,8 @@ class ModelFilePicker extends Div {
         addClassName("file-choice");
         Upload upload = new Upload(new ModelUploadHandler(this::addFile, () -> showError(text("too-large"))));
         upload.setAcceptedFileTypes(Stream.concat(
-                        Stream.of(".bpmn", ".dmn", ".form", ".properties", ".scenario", ".json", ".md", ".zip"),
+                        Stream.of(
+                                ".bpmn", ".dmn", ".form", ".html", ".properties", ".scenario", ".json", ".md", ".zip"),
                         EngineModules.collect(EngineModule::declarationSuffixes).stream())
                 .toArray(String[]::new));
         upload.setMaxFileSize(DraftService.MAX_TOTAL_BYTES);

@@ -22,7 +22,7 @@ public record ModelFiles(SortedMap<String, String> texts) {
     public static final String SCENARIO = ".scenario";
     public static final String README = "README.md";
 
-    private static final Pattern MODEL_NAME = Pattern.compile("[^.].*\\.(bpmn|dmn|form|properties|scenario)");
+    private static final Pattern MODEL_NAME = Pattern.compile("[^.].*\\.(bpmn|dmn|form|html|properties|scenario)");
 
     public ModelFiles {
         texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));

@@ -141,7 +141,10 @@ public interface NotificationService {
         /** A member of staff has written. Only the case page shows the text. */
         MESSAGE,
         /** A text from the service's model. */
-        NOTICE
+        NOTICE,
+        /** A document cannot be printed until the office has a font for one of its characters. */
+        DOCUMENT_DELAYED,
+        DOCUMENT_READY
     }
 
     /**

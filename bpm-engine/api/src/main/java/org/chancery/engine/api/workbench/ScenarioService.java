@@ -16,6 +16,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelFiles;
+import org.chancery.engine.api.printing.DocumentContent;
 
 /**
  * Runs scenarios in a sandbox engine, isolated from the office's ledger, cases and clock. The sandbox has the node's
@@ -71,6 +72,16 @@ public interface ScenarioService {
             roles = {ANALYST, ADMINISTRATOR, AUDITOR},
             denial = "workbench.analysts-only")
     Playback record(Actor actor, ModelFiles files, String text, Move move, String languageTag);
+
+    /**
+     * Runs a scenario text, and returns the letters and certificates of its cases.
+     *
+     * @throws EngineException.NotPermitted if the scenario fails
+     */
+    @Permission(
+            roles = {ANALYST, ADMINISTRATOR, AUDITOR},
+            denial = "workbench.analysts-only")
+    List<DocumentContent> listDocuments(Actor actor, ModelFiles files, String text);
 
     /** Returns all sentence patterns of the scenario language. */
     @Permission(PUBLIC)

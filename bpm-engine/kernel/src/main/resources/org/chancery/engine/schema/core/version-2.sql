@@ -59,3 +59,26 @@ create table CH_MANDATE (
 );
 create index CH_MANDATE_PRINCIPAL on CH_MANDATE (PRINCIPAL_);
 create index CH_MANDATE_AGENT on CH_MANDATE (AGENT_);
+
+-- The sealed files of letters and certificates. HASH_ is the SHA-256 in hex; the content is in the record's private part.
+create table CH_ISSUED_FILE (
+    HASH_ varchar(64) not null,
+    CASE_ varchar(64) not null,
+    NAME_ varchar(100) not null,
+    DEPARTMENT_ varchar(64) not null,
+    ISSUED_ON_ bigint not null,
+    CHECK_PATH_ varchar(200) not null,
+    RECORD_ varchar(64) not null,
+    primary key (HASH_)
+);
+create index CH_ISSUED_FILE_CASE on CH_ISSUED_FILE (CASE_);
+
+-- Documents that wait for a font. CHARACTERS_ is in base64, and is encrypted if ENCRYPTED_ is 1.
+create table CH_FONT_INCIDENT (
+    CASE_ varchar(64) not null,
+    NAME_ varchar(100) not null,
+    CHARACTERS_ varchar(20000) not null,
+    ENCRYPTED_ integer not null,
+    AT_ bigint not null,
+    primary key (CASE_, NAME_)
+);

@@ -43,6 +43,9 @@ public interface CaseExtension extends EngineModule {
     /** Called when a member of staff writes to the applicant. */
     default void onMessageToApplicant(String caseNumber, InstantSource clock) {}
 
+    /** Called when a document of the case begins or ends to wait for a font. The case may be archived. */
+    default void onDocumentDelay(String caseNumber, boolean waits, InstantSource clock) {}
+
     /** Called on the user's node after they have applied or joined as a party, also if it was a retry. Must not throw. */
     default void afterSubmission(ShardRegistry shards, Actor applicant, String caseNumber) {}
 

@@ -53,6 +53,11 @@ public interface DeploymentExtension extends EngineModule {
         return false;
     }
 
+    /** Returns the fields that a template can print, for each type of document that the pack declares to the module. */
+    default Map<String, Set<String>> findDocumentFields(Connection connection, Pack pack) {
+        return Map.of();
+    }
+
     /** Called in the transaction that deploys a pack without errors, in the main shard only. */
     default void onDeployed(Connection connection, Pack pack) {}
 

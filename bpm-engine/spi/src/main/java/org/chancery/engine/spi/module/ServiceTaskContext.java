@@ -82,4 +82,13 @@ public interface ServiceTaskContext extends ServiceTaskHandler.Context {
      * @return empty if there is none, or one of its subject keys is gone
      */
     Optional<Attachment> findNewestDocument(Optional<String> attachedBy);
+
+    /**
+     * Checks that a document which the task issues can be printed. If no font has one of its characters, the document
+     * waits as an incident, and the people in the case are told. The case itself goes on.
+     *
+     * @param name identifies the document within the case
+     * @param subjects the ids of the people whom the text is about
+     */
+    void checkPrintable(String name, String text, Set<String> subjects);
 }

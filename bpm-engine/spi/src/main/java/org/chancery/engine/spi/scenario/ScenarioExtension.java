@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.api.printing.DocumentContent;
 
 /** A module that adds sentences to the scenario language. */
 public interface ScenarioExtension extends EngineModule {
@@ -13,6 +14,11 @@ public interface ScenarioExtension extends EngineModule {
 
     /** Returns the rules that the module has matched outside cases, each as its file's hash and its id, for coverage. */
     default List<List<String>> matchedRules(EngineServices services) {
+        return List.of();
+    }
+
+    /** Returns the module's documents that the current case has issued, for the preview of a template. */
+    default List<DocumentContent> listDocuments(ScenarioContext scenario) {
         return List.of();
     }
 

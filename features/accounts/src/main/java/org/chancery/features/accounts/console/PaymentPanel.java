@@ -9,6 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.print.DocumentPrinter;
 import org.chancery.console.shell.ActionButton;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.FeedbackArea;
@@ -46,6 +47,9 @@ class PaymentPanel extends Div implements ConsoleModule.CasePanel {
         removeAll();
         String definition =
                 context.engine().cases().view(user, summary.number()).definitionId();
+        List<Payment> receipts = context.payments().listReceipts(user, summary.number()).stream()
+                .map(PaymentService.PaymentReceipt::payment)
+                .toList();
         UnorderedList history = new UnorderedList();
         for (Payment payment : payments) {
             String step = context.texts()
@@ -53,7 +57,13 @@ class PaymentPanel extends Div implements ConsoleModule.CasePanel {
             if (payment.state() == PaymentService.State.REQUESTED) {
                 add(request(payment, step, user.hasRole(Actor.Role.APPLICANT)));
             } else {
-                history.add(historyItem(payment, step));
+                ListItem item = historyItem(payment, step);
+                if (receipts.contains(payment)) {
+                    item.add(DocumentPrinter.link(
+                            PaymentReceiptController.PATH + summary.number() + "/" + payment.id(),
+                            getTranslation("payments.receipt")));
+                }
+                history.add(item);
             }
         }
         if (history.getElement().getChildCount() > 0) {

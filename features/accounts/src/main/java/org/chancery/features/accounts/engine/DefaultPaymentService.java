@@ -51,6 +51,35 @@ record DefaultPaymentService(ModuleContext context, BankExchange exchange) imple
         });
     }
 
+    @Override
+    public List<PaymentReceipt> listReceipts(Actor actor, String caseNumber) {
+        return context.transactions().run(connection -> {
+            EngineTransaction transaction = EngineTransaction.of(connection);
+            List<Row> paid = new PaymentRepository(connection)
+                    .findByCase(caseNumber).stream()
+                            .filter(row -> row.kind() == Kind.REQUEST && row.state() == State.PAID)
+                            .filter(row -> {
+                                CaseEntity file = transaction
+                                        .cases()
+                                        .findByNumber(caseNumber)
+                                        .orElseThrow();
+                                return findDebtors(transaction.parties(), file, row)
+                                        .contains(actor.personId());
+                            })
+                            .toList();
+            return toPayments(connection, paid).stream()
+                    .map(payment -> new PaymentReceipt(
+                            payment,
+                            actor.personId(),
+                            new BookRepository(connection)
+                                    .find(payment.book())
+                                    .orElseThrow()
+                                    .book()
+                                    .custodian()))
+                    .toList();
+        });
+    }
+
     /** A payer who has not joined the case cannot see the request, so the others get it to pass on. */
     private static boolean asksAnotherParty(PartyStore parties, CaseEntity caseEntity, Actor actor, Row row) {
         if (row.state() != State.REQUESTED

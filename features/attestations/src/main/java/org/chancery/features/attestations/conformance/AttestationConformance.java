@@ -20,7 +20,7 @@ public final class AttestationConformance implements ConformanceExtension {
 
     @Override
     public Set<String> eventsWithoutCase() {
-        return Set.of("dossier-exported");
+        return Set.of("dossier-exported", "file-sealed");
     }
 
     @Override

@@ -85,7 +85,9 @@ record DossierExporter(AttestationScreenContext context, LogKeyFile keyFile) {
         DossierRecordService records = context.engine().service(DossierRecordService.class);
         String certificate =
                 Signer.fingerprint(office.seals().require(SealStore.OFFICE).certificate());
-        addText.accept(Dossier.EXPORT, records.receipt(records.record(user, certificate, Dossier.digest(files))));
+        addText.accept(
+                Dossier.EXPORT,
+                records.receipt(records.record(user, Dossier.EVENT, certificate, Dossier.digest(files))));
         return AsicContainer.write(
                 files,
                 manifest -> CadesSignature.create(

@@ -12,7 +12,6 @@ import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.record.ReceiptIssuer;
 import org.chancery.features.attestations.DossierRecordService;
-import org.chancery.features.attestations.dossier.Dossier;
 import org.chancery.ledger.Ledger;
 
 /** Its records name neither the exporter nor the case. */
@@ -26,10 +25,10 @@ record DefaultDossierRecordService(AttestationContext context, WriteRateLimiter 
     }
 
     @Override
-    public String record(Actor exporter, String certificate, String content) {
+    public String record(Actor exporter, String type, String certificate, String content) {
         limiter.acquire(exporter.personId(), 1);
         UUID id = CommandIdContext.nextOrRandom();
-        BusinessTransition event = new BusinessTransition(Dossier.EVENT, context.now())
+        BusinessTransition event = new BusinessTransition(type, context.now())
                 .with("certificate", certificate)
                 .with("content", content);
         return CommandIdContext.runWith(
@@ -47,7 +46,7 @@ record DefaultDossierRecordService(AttestationContext context, WriteRateLimiter 
         Ledger ledger = context.module().ledger();
         return ledger.find(RecordId.parse(record))
                 .map(found -> new ReceiptIssuer(ledger)
-                        .issue(found.index(), event -> event.type().equals(Dossier.EVENT))
+                        .issue(found.index(), event -> true)
                         .text())
                 .orElseThrow(() -> new EngineException.NotCurrent(null));
     }

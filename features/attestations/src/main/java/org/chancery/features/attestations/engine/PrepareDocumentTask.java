@@ -24,21 +24,29 @@ import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.token.TrustedIssuer;
 import org.chancery.ledger.Sha256;
+import org.chancery.printing.PrintValue;
 
 /**
  * Fixes a text in both languages from the case's values, for parties to sign and the office to seal. A later step with the
  * same name replaces it. With {@code attachedBy}, it ends with the BPMN error {@code missing} if there is no attachment.
  *
+ * @param amounts those of the fields that are sums in yuan
  * @param attachedBy whose newest attachment the text names, with its SHA-256
  */
 record PrepareDocumentTask(
-        String document, List<String> fields, Optional<String> attachedBy, Set<String> signers, Set<String> readers)
+        String document,
+        List<String> fields,
+        Set<String> amounts,
+        Optional<String> attachedBy,
+        Set<String> signers,
+        Set<String> readers)
         implements TemplateTask {
 
     static final Property DOCUMENT = Property.required("documentName", TemplateProperties.CODE);
 
     private static final Property FIELDS = Property.optional(
             "documentFields", TemplateProperties.VARIABLE + "(\\s*,\\s*" + TemplateProperties.VARIABLE + "){0,49}");
+    private static final Property AMOUNTS = Property.optional("documentAmounts", FIELDS.pattern());
     private static final Property ATTACHED_BY = Property.optional("attachedBy", TemplateProperties.CODE);
     private static final Property SIGNERS = Property.optional("signers", AwaitEndorsementTask.NAMES);
     private static final Property READERS = Property.optional("documentReaders", AwaitEndorsementTask.NAMES);
@@ -50,12 +58,13 @@ record PrepareDocumentTask(
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "prepareDocument",
             TemplateDescriptor.Shape.SERVICE_TASK,
-            List.of(DOCUMENT, FIELDS, ATTACHED_BY, SIGNERS, READERS),
+            List.of(DOCUMENT, FIELDS, AMOUNTS, ATTACHED_BY, SIGNERS, READERS),
             task -> new PrepareDocumentTask(
                     task.get(DOCUMENT),
                     task.find(FIELDS)
                             .map(names -> List.of(names.split("\\s*,\\s*")))
                             .orElse(List.of()),
+                    TrustedIssuer.split(task.find(AMOUNTS).orElse("")),
                     task.find(ATTACHED_BY),
                     TrustedIssuer.split(task.find(SIGNERS).orElse("")),
                     TrustedIssuer.split(task.find(READERS).orElse(SignatureService.APPLICANT))));
@@ -116,8 +125,11 @@ record PrepareDocumentTask(
                 .collect(Collectors.joining(" / "));
     }
 
-    private static String format(List<Map<String, String>> texts, String field, Object value) {
+    private String format(List<Map<String, String>> texts, String field, Object value) {
         String text = value == null ? "–" : CaseValues.toText(value);
+        if (amounts.contains(field) && value instanceof Number) { // capitals leave no doubt about a price
+            return PrintValue.of(text).amount() + " (" + PrintValue.of(text).capitals() + ")";
+        }
         return oneLine(translate(texts, "option." + field + "." + text, text));
     }
 

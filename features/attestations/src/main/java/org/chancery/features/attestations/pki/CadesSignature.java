@@ -5,6 +5,8 @@ import java.security.GeneralSecurityException;
 import java.security.SignatureException;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
+import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -17,6 +19,8 @@ import org.bouncycastle.asn1.cms.Time;
 import org.bouncycastle.asn1.ess.ESSCertIDv2;
 import org.bouncycastle.asn1.ess.SigningCertificateV2;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.cert.X509CRLHolder;
+import org.bouncycastle.cms.CMSAttributeTableGenerator;
 import org.bouncycastle.cms.CMSException;
 import org.bouncycastle.cms.CMSProcessableByteArray;
 import org.bouncycastle.cms.CMSSignedData;
@@ -43,19 +47,38 @@ public record CadesSignature(byte[] encoded, byte[] value, Signer signer, TimeSt
     /** @throws EngineException.NotPermitted if the seal is missing, or there is no time stamp */
     public static CadesSignature create(
             SealStore seals, String alias, TimeStampAuthority authority, byte[] content, Instant now) {
-        Seal seal = seals.require(alias);
+        return create(seals.require(alias), authority, content, Optional.of(now), seals.revocationLists(now));
+    }
+
+    /** Signs for PAdES (ETSI EN 319 142-1), where the PDF itself holds the claimed time and the revocation lists. */
+    public static CadesSignature createForPdf(Seal seal, TimeStampAuthority authority, byte[] content) {
+        return create(seal, authority, content, Optional.empty(), List.of());
+    }
+
+    private static CadesSignature create(
+            Seal seal,
+            TimeStampAuthority authority,
+            byte[] content,
+            Optional<Instant> time,
+            List<X509CRLHolder> revocationLists) {
         try {
-            AttributeTable signed = table(CMSAttributes.signingTime, new Time(Date.from(now)))
-                    .add(
-                            PKCSObjectIdentifiers.id_aa_signingCertificateV2,
-                            new SigningCertificateV2(
-                                    new ESSCertIDv2(Sha256.of(seal.certificate().getEncoded()))));
+            AttributeTable signed = table(
+                    PKCSObjectIdentifiers.id_aa_signingCertificateV2,
+                    new SigningCertificateV2(
+                            new ESSCertIDv2(Sha256.of(seal.certificate().getEncoded()))));
+            CMSAttributeTableGenerator attributes = parameters -> {
+                AttributeTable all = new DefaultSignedAttributeTableGenerator(signed)
+                        .getAttributes(parameters)
+                        .remove(CMSAttributes.signingTime);
+                return time.map(now -> all.add(CMSAttributes.signingTime, new Time(Date.from(now))))
+                        .orElse(all);
+            };
             CMSSignedDataGenerator generator = new CMSSignedDataGenerator();
             generator.addSignerInfoGenerator(new JcaSignerInfoGeneratorBuilder(BouncyCastle.DIGESTS)
-                    .setSignedAttributeGenerator(new DefaultSignedAttributeTableGenerator(signed))
+                    .setSignedAttributeGenerator(attributes)
                     .build(seal.newSigner(), seal.certificate()));
             generator.addCertificates(new CollectionStore<>(seal.chain()));
-            generator.addCRLs(new CollectionStore<>(seals.revocationLists(now)));
+            generator.addCRLs(new CollectionStore<>(revocationLists));
             CMSSignedData data = generator.generate(new CMSProcessableByteArray(content));
             SignerInformation signer = data.getSignerInfos().iterator().next();
             AttributeTable unsigned = table(
@@ -66,7 +89,7 @@ public record CadesSignature(byte[] encoded, byte[] value, Signer signer, TimeSt
                     data, new SignerInformationStore(SignerInformation.replaceUnsignedAttributes(signer, unsigned)));
             return verify(stamped.getEncoded(ASN1Encoding.DER), content);
         } catch (IOException | CMSException | OperatorCreationException | GeneralSecurityException e) {
-            throw new EngineException.Failed("the seal " + alias + " cannot sign", e);
+            throw new EngineException.Failed(seal + " cannot sign", e);
         }
     }
 

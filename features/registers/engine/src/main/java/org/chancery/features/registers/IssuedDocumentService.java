@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.Permission;
+import org.chancery.engine.api.printing.DocumentContent;
 
 /**
  * Reads the certificates and letters that cases have issued. A document shows one version of a register entry, and is
@@ -34,6 +35,14 @@ public interface IssuedDocumentService {
      */
     @Permission(OBJECT)
     IssuedDocument get(Actor actor, String code);
+
+    /**
+     * Like {@link #get}, with all that its file needs.
+     *
+     * @throws EngineException.NotPermitted if an access policy withholds one of its fields from the user
+     */
+    @Permission(OBJECT)
+    Printable read(Actor actor, String code);
 
     /** Returns a document with only the fields that its pack discloses. Knowing the code is the permission. */
     @Permission(PUBLIC)
@@ -70,6 +79,9 @@ public interface IssuedDocumentService {
     /** Returns some of the entries that were written after a position, in the registers that declare documents. */
     @Permission(NODE)
     Changes changes(Map<String, String> after);
+
+    /** @param validity as of today */
+    record Printable(DocumentContent content, Validity validity) {}
 
     /** @param entry the hash of its register and key */
     record Reference(IssuedDocument document, String entry) {}

@@ -1,8 +1,10 @@
 package org.chancery.features.registers;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -79,10 +81,34 @@ public record RegisterDeclaration(
             List<String> disclose,
             String validUntil,
             String suspendedIf,
-            SortedMap<String, String> predicates) {
+            SortedMap<String, String> predicates,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<DocumentDetails> details) {
+
+        public DocumentType {
+            details = Objects.requireNonNullElse(details, Optional.empty());
+        }
+
+        /** Returns the type of a document that prints this version of its details. */
+        public DocumentType withDetailsVersion(int version) {
+            return new DocumentType(
+                    name,
+                    fields,
+                    disclose,
+                    validUntil,
+                    suspendedIf,
+                    predicates,
+                    details.map(other -> new DocumentDetails(other.register(), other.fields(), version)));
+        }
 
         public static final String TODAY = "today";
     }
+
+    /**
+     * Further fields that a document prints, from the entry with the same key in another register of its pack.
+     *
+     * @param version that of the entry when the document was issued; 0 in a declaration, or if there was no entry
+     */
+    public record DocumentDetails(String register, List<String> fields, int version) {}
 
     public static final String SUFFIX = ".register";
 

@@ -16,9 +16,12 @@ import org.chancery.console.page.HtmlPage;
 import org.chancery.console.page.PortalModule;
 import org.chancery.console.page.PortalModule.Link;
 import org.chancery.console.page.PortalRenderer;
+import org.chancery.console.print.DocumentWording;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 import org.chancery.features.registers.IssuedDocumentService.Validity;
+import org.chancery.printing.PrintValue;
 import org.jsoup.nodes.Element;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -77,12 +80,18 @@ record DocumentCheckController(IssuedDocumentsConsoleModule module, PortalRender
     }
 
     private void show(HtmlPage page, IssuedDocument document) {
-        DocumentWording words = module.word(document, page.locale());
+        DocumentWording words = module.printouts().wording(document.definitionId());
         List<Map.Entry<String, String>> facts = new ArrayList<>();
-        document.fields().forEach(field -> facts.add(Map.entry(words.label(field), words.value(field))));
-        facts.add(Map.entry(page.t("issued.issuer"), words.issuer()));
-        facts.add(Map.entry(page.t("issued.day"), document.issuedOn().toString()));
-        page.heading(words.title())
+        for (IssuedDocumentService.Field field : document.fields()) {
+            PrintValue value = words.field(field.key(), field.label(), field.value());
+            facts.add(Map.entry(
+                    DocumentWording.in(page.locale(), PrintValue.of(value.label(), value.labelEn())),
+                    DocumentWording.in(page.locale(), value)));
+        }
+        facts.add(Map.entry(page.t("issued.issuer"), module.issuer(document, page.locale())));
+        facts.add(
+                Map.entry(page.t("issued.day"), DocumentWording.in(page.locale(), PrintValue.of(document.issuedOn()))));
+        page.heading(module.title(document, page.locale()))
                 .add(
                         notice(
                                 document.validity() == Validity.VALID

@@ -1,12 +1,11 @@
 package org.chancery.features.registers.documents;
 
-import com.vaadin.flow.server.VaadinRequest;
-import com.vaadin.flow.server.VaadinServletRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.chancery.console.delivery.PdfTypesetter;
-import org.chancery.console.page.PublicAddress;
+import org.chancery.console.print.DocumentPrinter;
+import org.chancery.console.print.DocumentWording;
+import org.chancery.console.print.PrintoutFactory;
 import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.ErrorMessages;
 import org.chancery.console.shell.MessageBundles;
@@ -17,17 +16,16 @@ import org.chancery.engine.api.node.Engine;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.IssuedDocumentService.IssuedDocument;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 
-/** Adds issued documents to the case page and the menu, and renders them. */
+/** Adds issued documents to the case page and the menu. */
 @Configuration(proxyBeanMethods = false)
 record IssuedDocumentsConsoleModule(
         Engine engine,
         ModelTextCache texts,
         MessageBundles messages,
         ErrorMessages errors,
-        PdfTypesetter typesetter,
-        Environment settings)
+        PrintoutFactory printouts,
+        DocumentPrinter printer)
         implements ConsoleModule {
 
     @Override
@@ -49,15 +47,13 @@ record IssuedDocumentsConsoleModule(
         return engine.service(IssuedDocumentService.class);
     }
 
-    DocumentWording word(IssuedDocument document, Locale locale) {
-        return new DocumentWording(document, texts.get(document.definitionId(), locale), messages, locale);
+    String title(IssuedDocument document, Locale locale) {
+        return DocumentWording.in(
+                locale, printouts.wording(document.definitionId()).title(document.type()));
     }
 
-    byte[] toPdf(Actor user, String code, VaadinRequest request) throws InterruptedException {
-        IssuedDocument document = documents().get(user, code);
-        String base = PublicAddress.of(settings, (VaadinServletRequest) request);
-        return typesetter.render(
-                new DocumentPageWriter(word(document, MessageBundles.CHINESE), word(document, MessageBundles.ENGLISH))
-                        .write(base + DocumentCheckController.PATH + "/" + code));
+    String issuer(IssuedDocument document, Locale locale) {
+        return DocumentWording.in(
+                locale, printouts.wording(document.definitionId()).department(document.issuer()));
     }
 }

@@ -33,7 +33,7 @@ class IssuedDocumentsPanel extends Section implements ConsoleModule.CasePanel {
         }
         shown = documents;
         IssuedDocumentList list = new IssuedDocumentList(module);
-        documents.forEach(list::addDocument);
+        documents.forEach(document -> list.addDocument(summary.number(), document));
         removeAll();
         add(alreadyIssued, list);
         setVisible(!documents.isEmpty());

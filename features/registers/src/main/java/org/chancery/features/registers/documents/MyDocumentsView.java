@@ -65,6 +65,7 @@ public class MyDocumentsView extends AbstractConsoleView implements BeforeEnterO
         documents.stream()
                 .limit(PAGE_SIZE)
                 .forEach(own -> list.addDocument(
+                        own.caseNumber(),
                         own.document(),
                         new Anchor(
                                 "case/" + own.caseNumber(),
@@ -73,7 +74,7 @@ public class MyDocumentsView extends AbstractConsoleView implements BeforeEnterO
                                 "muted",
                                 t(
                                         "issued.by",
-                                        module.word(own.document(), getLocale()).issuer(),
+                                        module.issuer(own.document(), getLocale()),
                                         own.document().issuedOn().toString()))));
         add(documents.isEmpty() ? Widgets.emptyState(t("issued.none")) : list);
         Div pager = Widgets.box("links");

@@ -175,7 +175,10 @@ final class DeclarationParser {
                     list(json, "disclose"),
                     json.path("validUntil").asString(""),
                     json.path("suspendedIf").asString(""),
-                    conditions(json, "predicates"));
+                    conditions(json, "predicates"),
+                    json.optional("details")
+                            .map(details -> new RegisterDeclaration.DocumentDetails(
+                                    details.path("register").asString(""), list(details, "fields"), 0)));
             boolean expiryFits = type.validUntil().isEmpty()
                     || type.fields().contains(type.validUntil())
                             && form.field(type.validUntil())
@@ -185,7 +188,7 @@ final class DeclarationParser {
                     name.matches(TemplateProperties.CODE)
                             && json.propertyStream()
                                     .allMatch(member -> member.getKey()
-                                            .matches("fields|disclose|validUntil|suspendedIf|predicates"))
+                                            .matches("fields|disclose|validUntil|suspendedIf|predicates|details"))
                             && !type.fields().isEmpty()
                             && type.fields().stream()
                                     .allMatch(key -> form.field(key).isPresent())

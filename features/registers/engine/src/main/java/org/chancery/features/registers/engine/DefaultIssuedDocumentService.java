@@ -16,14 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.printing.DocumentContent;
 import org.chancery.engine.api.value.TypedText;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.disclosure.DataRequest.Channel;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.module.ModuleContext;
-import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.registers.IssuedDocumentService;
 import org.chancery.features.registers.RegisterDeclaration;
@@ -63,7 +65,49 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
     }
 
     @Override
+    public Printable read(Actor actor, String code) {
+        IssuedDocument document = get(actor, code);
+        return context.transactions().run(connection -> {
+            Stored stored = new IssuedDocumentRepository(connection).find(code).orElseThrow();
+            EntryVersion entry = issuedVersion(connection, stored);
+            if (document.fields().size()
+                    != stored.type().fields().stream().filter(entry::has).count()) {
+                throw new EngineException.NotPermitted("issued.withheld", Map.of());
+            }
+            Stream<Field> details = findDetails(connection, stored).stream()
+                    .flatMap(other -> toFields(
+                            new DeclarationRepository(connection)
+                                    .find(other.register())
+                                    .orElseThrow()
+                                    .declaration(),
+                            other,
+                            stored.type().details().orElseThrow().fields())
+                            .stream());
+            return new Printable(
+                    new DocumentContent(
+                            stored.caseNumber(),
+                            code,
+                            document.type(),
+                            document.definitionId(),
+                            document.issuer(),
+                            document.issuedOn(),
+                            Stream.concat(document.fields().stream(), details)
+                                    .map(field -> new DocumentContent.Field(field.key(), field.label(), field.value()))
+                                    .toList(),
+                            entry.findSubjects(stored.type().fields()),
+                            Optional.empty()),
+                    document.validity());
+        });
+    }
+
+    @Override
     public IssuedDocument get(Actor actor, String code) {
+        context.shard()
+                .main()
+                .services()
+                .service(AccountService.class)
+                .findByPersonId(actor.personId())
+                .ifPresent(account -> account.profile().requireNotLowered()); // a thief may have recovered it
         return context.shard()
                 .disclosures()
                 .disclose(session -> context.transactions()
@@ -156,11 +200,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                                 > stored.version())
                         .collect(Collectors.toMap(
                                 Stored::code,
-                                stored -> validity(
-                                        new EntryRepository(connection, stored.register()),
-                                        stored,
-                                        issuedVersion(connection, stored),
-                                        true))));
+                                stored -> validity(connection, stored, issuedVersion(connection, stored), true))));
     }
 
     @Override
@@ -254,17 +294,21 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                 stored.definitionId(),
                 declaration.custodian(),
                 stored.issuedOn(),
-                validity(entries, stored, entry, latest.version() > entry.version()),
-                fields.stream()
-                        .filter(key -> entry.values().containsKey(key)
-                                || entry.personal().containsKey(key))
-                        .map(key -> new Field(
-                                key, declaration.field(key).orElseThrow().label(), entry.read(key)))
-                        .toList());
+                validity(connection, stored, entry, latest.version() > entry.version()),
+                toFields(declaration, entry, fields));
+    }
+
+    private static List<Field> toFields(RegisterDeclaration declaration, EntryVersion entry, List<String> keys) {
+        return keys.stream()
+                .filter(entry::has)
+                .map(key -> new Field(
+                        key, declaration.field(key).map(FormField::label).orElse(key), entry.read(key)))
+                .toList();
     }
 
     /** @param changed whether the entry has a later version */
-    private Validity validity(EntryRepository entries, Stored stored, EntryVersion issued, boolean changed) {
+    private Validity validity(Connection connection, Stored stored, EntryVersion issued, boolean changed) {
+        EntryRepository entries = new EntryRepository(connection, stored.register());
         LocalDate today = today();
         if (today.isBefore(issued.validFrom())) {
             return Validity.NOT_YET_VALID;
@@ -274,7 +318,8 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         if (changed ? entries.wasClosed(stored.key(), issued.version(), current.version()) : issued.closed()) {
             return Validity.REVOKED;
         }
-        if (stored.type().fields().stream().anyMatch(field -> differs(field, issued, current))) {
+        if (stored.type().fields().stream().anyMatch(field -> differs(field, issued, current))
+                || !hasSameDetails(connection, stored)) {
             return Validity.SUPERSEDED;
         }
         if (current.suspends(stored.type())) {
@@ -283,16 +328,30 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
         if (issued.hasExpired(stored.type(), today)) {
             return Validity.EXPIRED;
         }
-        return isErased(stored, issued) ? Validity.UNCONFIRMED : Validity.VALID;
+        return issued.findSubjects(stored.type().fields()).stream().anyMatch(context.keys()::isErased)
+                ? Validity.UNCONFIRMED
+                : Validity.VALID;
     }
 
-    /** Decrypts nothing. */
-    private boolean isErased(Stored stored, EntryVersion issued) {
-        return stored.type().fields().stream()
-                .flatMap(field -> Stream.ofNullable(issued.personal().get(field)))
-                .flatMap(value -> JointSubjectKey.readSubjects(value.ciphertext()).stream())
-                .distinct()
-                .anyMatch(context.keys()::isErased);
+    /** Returns whether the other register still says what the document prints from it. */
+    private boolean hasSameDetails(Connection connection, Stored stored) {
+        return stored.type().details().stream().allMatch(details -> {
+            EntryRepository entries = new EntryRepository(connection, details.register());
+            Optional<EntryVersion> printed = findDetails(connection, stored);
+            Optional<EntryVersion> current = entries.find(stored.key(), today(), Optional.empty())
+                    .filter(found -> found.version() > details.version());
+            return printed.isEmpty()
+                    || current.isEmpty()
+                    || details.fields().stream().noneMatch(field -> differs(field, printed.get(), current.get()));
+        });
+    }
+
+    private static Optional<EntryVersion> findDetails(Connection connection, Stored stored) {
+        return stored.type()
+                .details()
+                .flatMap(details -> new EntryRepository(connection, details.register())
+                        .history(stored.key(), details.version() + 1, 1).stream()
+                                .findFirst());
     }
 
     /** Writing a personal value again changes its commitment, so only then are the values compared. */

@@ -4,14 +4,19 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.value.CanonicalJson;
 import org.chancery.engine.api.value.CaseValueCodec;
 import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.features.registers.RegisterDeclaration.DocumentType;
 import org.chancery.features.registers.RegisterService.Change;
@@ -63,6 +68,19 @@ record EntryVersion(
 
     boolean closed() {
         return change == Change.CLOSE;
+    }
+
+    /** Returns the ids of the keys that encrypt these fields. Decrypts nothing. */
+    Set<String> findSubjects(List<String> fields) {
+        return fields.stream()
+                .flatMap(field -> Stream.ofNullable(personal.get(field)))
+                .flatMap(value -> JointSubjectKey.readSubjects(value.ciphertext()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether the field was filled in. */
+    boolean has(String field) {
+        return values.containsKey(field) || personal.containsKey(field);
     }
 
     boolean suspends(DocumentType document) {

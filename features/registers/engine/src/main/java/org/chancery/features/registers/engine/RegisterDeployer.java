@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormInputValidator;
+import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
 import org.chancery.engine.spi.model.DeploymentExtension.Task;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -76,6 +79,7 @@ final class RegisterDeployer {
                     .filter(action -> !pack.processes().contains(action.service()))
                     .forEach(action -> report(name, NoticeDesignParser.ERROR, action.service()));
             next.declaration().holder().ifPresent(rule -> checkHolder(next.declaration(), rule));
+            next.declaration().documents().forEach(type -> checkDetails(next.declaration(), type));
             deployed.find(name).ifPresent(current -> checkMigration(current, next));
         });
         removed().stream()
@@ -96,6 +100,39 @@ final class RegisterDeployer {
                             }
                         })));
         return findings;
+    }
+
+    /** The holder gets these fields without a logged read, so they must not be personal or another custodian's. */
+    private void checkDetails(RegisterDeclaration register, RegisterDeclaration.DocumentType type) {
+        type.details()
+                .filter(details -> Optional.ofNullable(declared.get(details.register()))
+                        .map(Declared::declaration)
+                        .filter(other -> !other.personal()
+                                && !register.personal()
+                                && other.custodian().equals(register.custodian()))
+                        .filter(other -> details.fields().stream()
+                                .allMatch(key -> !type.fields().contains(key)
+                                        && other.field(key)
+                                                .filter(field -> !field.personal())
+                                                .isPresent()))
+                        .isEmpty())
+                .ifPresent(wrong -> report(register.name(), "declaration.document", type.name()));
+    }
+
+    /** See {@link DeploymentExtension#findDocumentFields}. */
+    Map<String, Set<String>> findDocumentFields() {
+        Map<String, Set<String>> byType = new HashMap<>();
+        for (Declared one : declared.values()) {
+            for (RegisterDeclaration.DocumentType type : one.declaration().documents()) {
+                Set<String> names = byType.computeIfAbsent(type.name(), any -> new HashSet<>());
+                names.addAll(type.fields());
+                type.details().ifPresent(details -> names.addAll(details.fields()));
+                type.fields().stream()
+                        .flatMap(key -> one.declaration().field(key).orElseThrow().items().stream())
+                        .forEach(column -> names.add(column.key()));
+            }
+        }
+        return byType;
     }
 
     /** Allows one register of companies, since a second could name other representatives for the same companies. */

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.crypto.AesGcm;
@@ -228,14 +230,28 @@ final class RegisterStepExecutor {
                     throw new EngineException.NotPermitted("register.no-party", Map.of("party", party));
                 });
         DeclarationRepository registers = new DeclarationRepository(context.connection());
+        String code = Base64.getUrlEncoder().withoutPadding().encodeToString(AesGcm.randomBytes(CODE_BYTES));
+        Optional<EntryVersion> details = type.details()
+                .flatMap(other -> new EntryRepository(context.connection(), other.register()).findLatest(key));
+        context.checkPrintable(
+                code,
+                Stream.concat(
+                                type.fields().stream().flatMap(field -> entry.read(field).stream()),
+                                type.details().stream()
+                                        .flatMap(other -> other.fields().stream())
+                                        .flatMap(field -> details.flatMap(found -> found.read(field)).stream()))
+                        .map(Object::toString)
+                        .collect(Collectors.joining(" ")),
+                entry.findSubjects(type.fields()));
         new IssuedDocumentRepository(context.connection())
                 .insert(new IssuedDocumentRepository.Stored(
-                        Base64.getUrlEncoder().withoutPadding().encodeToString(AesGcm.randomBytes(CODE_BYTES)),
+                        code,
                         context.caseNumber(),
                         task.register(),
                         key,
                         entry.version(),
-                        type,
+                        type.withDetailsVersion(
+                                details.map(EntryVersion::version).orElse(0)),
                         registers.definitionId(registers.find(task.register()).orElseThrow()),
                         factory.today(),
                         task.party()));

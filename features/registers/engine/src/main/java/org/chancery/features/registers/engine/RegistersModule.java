@@ -3,10 +3,12 @@ package org.chancery.features.registers.engine;
 import java.sql.Connection;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.node.EngineServices;
+import org.chancery.engine.api.printing.DocumentContent;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseExtension;
 import org.chancery.engine.spi.cases.CaseTable;
@@ -18,6 +20,7 @@ import org.chancery.engine.spi.module.CompanyExtension;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.engine.spi.module.QualificationExtension;
 import org.chancery.engine.spi.module.ServiceExtension;
+import org.chancery.engine.spi.scenario.ScenarioContext;
 import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
 import org.chancery.engine.spi.template.TaskTemplate;
@@ -96,6 +99,20 @@ public final class RegistersModule
     @Override
     public List<Finding> checkNewerRules(Connection connection, Pack pack) {
         return new RegisterDeployer(connection, pack).checkTwoPersonRule();
+    }
+
+    @Override
+    public Map<String, Set<String>> findDocumentFields(Connection connection, Pack pack) {
+        return new RegisterDeployer(connection, pack).findDocumentFields();
+    }
+
+    @Override
+    public List<DocumentContent> listDocuments(ScenarioContext scenario) {
+        IssuedDocumentService documents = scenario.service(IssuedDocumentService.class);
+        return documents.list(scenario.applicant(), scenario.caseNumber()).stream()
+                .map(document ->
+                        documents.read(scenario.applicant(), document.code()).content())
+                .toList();
     }
 
     @Override

@@ -1,0 +1,2 @@
+/** Tracks the documents that wait for a font. */
+package org.chancery.engine.fonts;

@@ -1,0 +1,234 @@
+package org.chancery.engine.printing;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.CaseService.Status;
+import org.chancery.engine.api.cases.CaseService.Step;
+import org.chancery.engine.api.document.DocumentService;
+import org.chancery.engine.api.model.ServiceOutline;
+import org.chancery.engine.api.printing.DocumentContent;
+import org.chancery.engine.api.printing.PrintService;
+import org.chancery.engine.api.printing.PrintService.Letter;
+import org.chancery.engine.api.printing.PrintService.LetterKind;
+import org.chancery.engine.api.task.StandardActionService;
+import org.chancery.engine.spi.cases.CaseEntity;
+import org.chancery.engine.spi.cases.EngineTransaction;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.template.StartClockTask;
+
+/** Derives a case's letters from its records, as its applicant sees them. */
+record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
+
+    private static final String GENERAL_OFFICE = "office";
+
+    /** A letter, and the step that it reports. */
+    private record FormalStep(Letter letter, Step step) {}
+
+    List<Letter> list() {
+        return findFormalSteps(context.cases().auditTrail(applicant, file.number())).stream()
+                .map(FormalStep::letter)
+                .toList();
+    }
+
+    /** Later records only append to the list, so a letter keeps its number. */
+    private List<FormalStep> findFormalSteps(List<Step> trail) {
+        // A clerk's request also sets the status; its letter is that of the request.
+        Set<Long> requests = trail.stream()
+                .filter(LetterReader::asksApplicant)
+                .map(Step::leaf)
+                .collect(Collectors.toSet());
+        List<FormalStep> found = new ArrayList<>();
+        Object status = Status.OPEN.name();
+        for (Step step : trail) {
+            Object before = status;
+            if (step.transition().equals("status") && step.details().get("facts") instanceof Map<?, ?> facts) {
+                status = facts.get("status");
+            }
+            Optional<LetterKind> kind = found.isEmpty()
+                    ? Optional.of(LetterKind.RECEIPT)
+                    : before.equals(status)
+                            ? classify(step, found)
+                            : classify(Status.valueOf((String) status)).filter(any -> !requests.contains(step.leaf()));
+            kind.ifPresent(one -> found.add(new FormalStep(new Letter(found.size() + 1, one, dayOf(step.at())), step)));
+        }
+        return found;
+    }
+
+    private static Optional<LetterKind> classify(Step step, List<FormalStep> earlier) {
+        if (asksApplicant(step)) {
+            return Optional.of(LetterKind.CORRECTIONS);
+        }
+        return Optional.of(LetterKind.ACCEPTANCE)
+                .filter(kind -> step.transition().equals("clock-started")
+                        && earlier.stream().noneMatch(one -> one.letter().kind() == kind));
+    }
+
+    private static Optional<LetterKind> classify(Status status) {
+        return Optional.ofNullable(
+                switch (status) {
+                    case SUPPLEMENT_ASKED -> LetterKind.CORRECTIONS;
+                    case GRANTED, GRANTED_IN_PART -> LetterKind.GRANT;
+                    case REFUSED -> LetterKind.REFUSAL;
+                    default -> null;
+                });
+    }
+
+    private static boolean asksApplicant(Step step) {
+        return step.transition().equals("request-opened")
+                && StandardActionService.Kind.APPLICANT
+                        .name()
+                        .equals(step.details().get("kind"));
+    }
+
+    Optional<DocumentContent> read(int number) {
+        return findFormalSteps(context.cases().auditTrail(applicant, file.number())).stream()
+                .filter(one -> one.letter().number() == number)
+                .findFirst()
+                .map(one -> toContent(one.letter(), one.step()));
+    }
+
+    private DocumentContent toContent(Letter letter, Step step) {
+        CaseService.View then = context.cases().view(applicant, file.number(), step.leaf());
+        ProcessMetadata process = context.models().process(then.definitionId());
+        Optional<Instant> due = switch (letter.kind()) {
+            case ACCEPTANCE -> then.summary().promised();
+            case CORRECTIONS ->
+                Optional.ofNullable((String) step.details().get("due")).map(Instant::parse);
+            default -> Optional.empty();
+        };
+        return new DocumentContent(
+                file.number(),
+                letter.name(),
+                letter.kind().type(),
+                then.definitionId(),
+                asksApplicant(step) ? step.organisation() : findResponsibleOffice(process),
+                letter.date(),
+                asksApplicant(step)
+                        ? List.of(readRequest(step))
+                        : select(then, explanation(letter.kind(), then, process)),
+                findSubjects(),
+                Optional.of(new DocumentContent.LetterDetails(
+                        letter,
+                        file.applicant(),
+                        dayOf(file.startedAt()),
+                        then.summary().status(),
+                        due.map(this::dayOf),
+                        process.legalBasis())));
+    }
+
+    /** Returns the office that the legal clock names, and not the last one to act, which may be a bank. */
+    private static String findResponsibleOffice(ProcessMetadata process) {
+        return Stream.concat(
+                        process.templates().values().stream()
+                                .flatMap(task -> task instanceof StartClockTask clock
+                                        ? Stream.of(clock.limits().office())
+                                        : Stream.empty())
+                                .sorted(),
+                        process.taskGroups().values().stream()
+                                .flatMap(Set::stream)
+                                .sorted())
+                .findFirst()
+                .orElse(GENERAL_OFFICE);
+    }
+
+    /** Returns the keys of the fields that explain the step. */
+    private List<String> explanation(LetterKind kind, CaseService.View then, ProcessMetadata process) {
+        ServiceOutline outline = context.models().outline(then.definitionId());
+        if (kind == LetterKind.REFUSAL || kind == LetterKind.GRANT && process.reviewsAppeals()) {
+            return process.reasonFields();
+        }
+        if (kind == LetterKind.GRANT) {
+            return then.fields().stream()
+                    .map(CaseService.Field::name)
+                    .filter(key -> outline.fields().get(key) instanceof ServiceOutline.Field field
+                            && field.result()
+                            && field.source() == ServiceOutline.Source.COMPUTED)
+                    .toList();
+        }
+        Set<String> forms = outline.tasks().stream()
+                .filter(task -> kind == LetterKind.CORRECTIONS
+                        && task.groups().isEmpty()
+                        && task.party().isEmpty()
+                        && then.tokens().contains(task.element()))
+                .map(task -> process.taskForms().get(task.element()))
+                .collect(Collectors.toSet());
+        return context.models()
+                .forms(then.definitionId())
+                .filter(form -> forms.contains(form.id()))
+                .flatMap(form -> form.fields().stream())
+                .filter(field -> field.readOnly() && outline.source(field.key()) != ServiceOutline.Source.APPLICATION)
+                .map(FormField::key)
+                .distinct()
+                .toList();
+    }
+
+    private static List<DocumentContent.Field> select(CaseService.View view, List<String> keys) {
+        return keys.stream()
+                .flatMap(key ->
+                        view.fields().stream().filter(field -> field.name().equals(key)))
+                .filter(field -> field.state() != CaseService.Field.State.HIDDEN
+                        && !field.value().equals(Optional.of("")))
+                .map(field -> new DocumentContent.Field(
+                        field.name(),
+                        field.labels().getOrDefault("zh-CN", field.name()),
+                        field.value().map(text -> text)))
+                .toList();
+    }
+
+    private DocumentContent.Field readRequest(Step step) {
+        DocumentService.Comment question = context
+                .services()
+                .direct()
+                .service(StandardActionService.class)
+                .correspondence(applicant, file.number())
+                .requests()
+                .stream()
+                .filter(request -> request.id().equals(step.details().get("request")))
+                .map(StandardActionService.Request::question)
+                .filter(found -> found.state() != DocumentService.State.UNREADABLE)
+                .findFirst()
+                .orElseThrow(() -> new EngineException.NotCurrent(null));
+        return new DocumentContent.Field(
+                PrintService.REQUEST_FIELD,
+                "",
+                question.state() == DocumentService.State.SHOWN ? Optional.of(question.text()) : Optional.empty());
+    }
+
+    /** A clerk's text can be about anyone in the case. */
+    private Set<String> findSubjects() {
+        return context.transactions().run(connection -> {
+            EngineTransaction transaction = EngineTransaction.of(connection);
+            transaction.cases().findByNumber(file.number()); // it may be archived
+            Set<String> subjects = new TreeSet<>(Set.of(file.applicant()));
+            transaction
+                    .personalFields(context.keys())
+                    .findReadable(file.number())
+                    .forEach(field -> subjects.add(field.personId()));
+            transaction
+                    .parties()
+                    .findJoined(file.number())
+                    .values()
+                    .forEach(party ->
+                            transaction.parties().findSubjectId(file, party).ifPresent(subjects::add));
+            subjects.removeIf(context.keys()::isErased);
+            return subjects;
+        });
+    }
+
+    private LocalDate dayOf(Instant time) {
+        return LocalDate.ofInstant(time, context.config().zone());
+    }
+}
