@@ -161,7 +161,7 @@ class DocumentScreensIT {
             assertThat(operator.locator(".notice-problem")).containsText("U+20BB7");
             screens.screenshot(operator, "missing-font-incident-" + language);
         }
-        console.browserErrors.removeIf(error -> error.contains("400")); // the refused letter
+        console.browserErrors.removeIf(error -> error.contains("409")); // the refused letter
     }
 
     @Test
@@ -224,6 +224,6 @@ class DocumentScreensIT {
 
         page.locator("#template-source").fill("<p>{{holderNmae}}</p>");
         page.locator("#template-source").blur();
-        page.locator(".edit-remarks").getByText("holderNmae").waitFor();
+        assertThat(page.locator(".edit-remarks")).containsText("holderNmae");
     }
 }

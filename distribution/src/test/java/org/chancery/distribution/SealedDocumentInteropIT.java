@@ -1,6 +1,5 @@
 package org.chancery.distribution;
 
-import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.awt.geom.Rectangle2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
@@ -68,10 +69,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.ofdrw.reader.OFDReader;
-import org.ofdrw.sign.verify.OFDValidator;
-import org.ofdrw.sign.verify.container.SESV4ValidateContainer;
-import org.ofdrw.sign.verify.exceptions.FileIntegrityException;
 import org.springframework.core.io.ClassPathResource;
 
 /** Downloads licences and letters from a demo node, and checks them with other people's validators. */
@@ -143,7 +140,8 @@ class SealedDocumentInteropIT {
                 node.download(
                         "founder", "api/letters/" + RegistrationCaseFixture.submit(console, "乌鲁木齐文书示例有限公司") + "/1"));
 
-        String report = validate("ValidatePdf.java", "jdk15on", "authority.pem", "sealed.pdf", "letter.pdf", "changed.pdf");
+        String report =
+                validate("ValidatePdf.java", "jdk15on", "authority.pem", "sealed.pdf", "letter.pdf", "changed.pdf");
 
         for (String file : List.of("sealed.pdf", "letter.pdf")) {
             assertThat(report)
@@ -177,11 +175,22 @@ class SealedDocumentInteropIT {
         Path sources = Path.of("src/test/validators").toAbsolutePath();
         Path libraries = directory.resolve("lib");
         if (!Files.exists(libraries)) {
-            assertThat(run(Path.of("../mvnw").toAbsolutePath(), "-B", "-q", "-f", sources, "dependency:copy-dependencies", "-DoutputDirectory=" + libraries)).endsWith("exit 0");
+            assertThat(run(
+                            Path.of("../mvnw").toAbsolutePath(),
+                            "-B",
+                            "-q",
+                            "-f",
+                            sources,
+                            "dependency:copy-dependencies",
+                            "-DoutputDirectory=" + libraries))
+                    .endsWith("exit 0");
         }
         try (Stream<Path> jars = Files.list(libraries)) {
-            String classPath = jars.map(Path::toString).filter(jar -> !jar.contains(without)).collect(Collectors.joining(File.pathSeparator));
-            return run(Stream.concat(Stream.of(JAVA, "-cp", classPath, sources.resolve(program)), Stream.of(arguments)).toArray());
+            String classPath = jars.map(Path::toString)
+                    .filter(jar -> !jar.contains(without))
+                    .collect(Collectors.joining(File.pathSeparator));
+            return run(Stream.concat(Stream.of(JAVA, "-cp", classPath, sources.resolve(program)), Stream.of(arguments))
+                    .toArray());
         }
     }
 
@@ -299,7 +308,7 @@ class SealedDocumentInteropIT {
                             .toList();
                     printouts.add(word(pack, type.name(), register.custodian(), fields, Optional.empty())
                             .withCheckPage(
-                                    "https://zwfw.a-rather-long-name.example.gov.cn/",
+                                    Optional.of("https://zwfw.a-rather-long-name.example.gov.cn/"),
                                     "check/document/" + "W".repeat(22)));
                 }
             }
@@ -310,12 +319,13 @@ class SealedDocumentInteropIT {
                 registration,
                 "letter-refusal",
                 "hrss",
-                List.of(new DocumentContent.Field(PrintService.REQUEST_FIELD, "", Optional.of("长".repeat(2000)))),
+                List.of(new DocumentContent.Field(PrintService.REQUEST_FIELD, "amr", Optional.of("长".repeat(2000)))),
                 Optional.of(new DocumentContent.LetterDetails(
-                        new PrintService.Letter(12, PrintService.LetterKind.REFUSAL, day),
+                        new PrintService.Letter(12, PrintService.LetterKind.REFUSAL, day, 1),
                         "",
                         day,
                         CaseService.Status.REFUSED,
+                        false,
                         Optional.empty(),
                         List.of("《行政许可法》第三十二条")))));
         Printout base = word(registration, "payment-receipt", "hpf", List.of(), Optional.empty());

@@ -21,7 +21,7 @@ class DisclosureArchitectureTest {
      */
     private static final String GATED = """
             BankExchange CaseDataSubjects CaseDocumentStore CaseFieldReader DefaultBookApprovalService
-            DefaultIssuedDocumentService
+            DefaultIssuedDocumentService DefaultPrintService
             DefaultRegisterLoadService DefaultRegisterService DefaultUserTaskService DocumentContentReader DocumentContext
             EncryptedColumn EntryKeys EntryVersion ExchangeContent PreparedDocumentRepository
             AccessLog RecordedFieldDecryptor RegisterStepExecutor StoredParty VaultFileStore
@@ -30,7 +30,7 @@ class DisclosureArchitectureTest {
     /** These use the data within the engine, or show it only to the person who entered it or whom it is about. */
     private static final String INTERNAL = """
             CaseOpener ContactRepository DataSubjectResolver DefaultApplicationDraftService EntryFactory EntryRequests
-            AnswerCorrector HolderIndex DocumentChecklistReader ExpressionScope OriginalAnswers
+            AnswerCorrector LetterReader HolderIndex DocumentChecklistReader ExpressionScope OriginalAnswers
             InboxPreferenceStore MoneyStepExecutor PersonalDataBlindIndex PersonalFieldCipher PersonalFieldRepository
             PersonalValueSession PresentationRepository PublicReasonValidator Reconciler RegisterReader
             RowPlanner ScenarioCase ExecutionTaskContext SubjectResolver
@@ -38,7 +38,7 @@ class DisclosureArchitectureTest {
 
     /** These show the office's own notes or sign-in data, or serve an offline audit. The tracker does not list such reads. */
     private static final String UNTRACKED = """
-            AccountRepository CommentStore DefaultEntryErasureService IncidentCommentStore LoginCipher PrivateValueReader""";
+            AccountRepository CommentStore DefaultEntryErasureService FontIncidentStore IncidentCommentStore LoginCipher PrivateValueReader""";
 
     @Test
     void onlyKnownClassesDecryptPersonalData() {

@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Settings for uploads and printing, under {@code chancery.documents.*}. Keep them equal on all nodes. Withdrawn documents count towards
+ * Document settings, under {@code chancery.documents.*}. Keep them equal on all nodes. Withdrawn documents count towards
  * the limits. Files reach ClamAV unencrypted, so run it on loopback, with {@code AlertExceedsMax} and
  * {@code AlertEncrypted}. For another scanner, provide a {@link VirusScanner} bean.
  *

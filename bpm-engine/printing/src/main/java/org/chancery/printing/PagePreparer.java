@@ -63,7 +63,9 @@ final class PagePreparer {
             page.body().prependElement("div").addClass("specimen").text("示例 SPECIMEN");
         }
         // The Chinese font's quotation marks are as wide as a character.
-        page.select(".en").textNodes().forEach(text -> text.text(text.getWholeText().replaceAll("[‘’]", "'")));
+        page.select(".en")
+                .textNodes()
+                .forEach(text -> text.text(text.getWholeText().replaceAll("[‘’]", "'")));
         List<TextNode> texts = page.body().nodeStream(TextNode.class).toList();
         SortedSet<Integer> missing = new TreeSet<>(fonts.findMissing(job.sealName()));
         texts.forEach(text -> missing.addAll(fonts.findMissing(text.getWholeText())));

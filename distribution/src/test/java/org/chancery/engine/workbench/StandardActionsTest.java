@@ -487,7 +487,11 @@ class StandardActionsTest {
     @Test
     void applicantAloneGetsALetterForEachFormalStep() {
         PrintService printing = engine.service(PrintService.class);
-        actions.askApplicant(LI, claim(LI), "Send the lease");
+        assertThat(printing.listLetters(APPLICANT, number))
+                .as("nobody has looked at it")
+                .hasSize(1);
+        complete(LI);
+        actions.askApplicant(WANG, claim(WANG), "Send the lease");
 
         assertThat(printing.listLetters(APPLICANT, number))
                 .extracting(PrintService.Letter::kind)

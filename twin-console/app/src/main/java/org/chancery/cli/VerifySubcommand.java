@@ -72,10 +72,13 @@ final class VerifySubcommand implements Callable<Integer> {
         for (VerifyOption option : VerifyOption.values()) {
             values.put(option, spec.findOption(option.flag()).stringValues());
         }
-        if (files.size() == 1 && new File(files.getFirst()).isFile()) {
+        for (String file :
+                files.stream().filter(name -> new File(name).isFile()).toList()) {
             for (SealedFileReader reader : ServiceLoader.load(SealedFileReader.class)) {
-                Optional<SealedFileReader.Verdict> verdict = reader.read(Path.of(files.getFirst()), terminal);
-                if (verdict.isPresent()) {
+                Optional<SealedFileReader.Verdict> verdict = reader.read(Path.of(file), terminal);
+                if (verdict.isPresent() && files.size() > 1) {
+                    throw new ParameterException(spec.commandLine(), "Verify a sealed file on its own: " + file);
+                } else if (verdict.isPresent()) {
                     return verifySealed(verdict.get(), values);
                 }
             }

@@ -23,7 +23,7 @@ import org.chancery.printing.FontSet;
 public record FontIncidentStore(Connection connection, SubjectKeyStore keys, EngineConfig config) {
 
     private static final int MAX_CHARACTERS = 200;
-    private static final int MAX_ROWS = 10_000;
+    private static final int PAGE_SIZE = 1000;
 
     /** @param characters empty once one of their subjects is erased */
     public record Incident(String caseNumber, String name, String characters, Instant at) {}
@@ -89,11 +89,11 @@ public record FontIncidentStore(Connection connection, SubjectKeyStore keys, Eng
         return Set.copyOf(Jdbc.strings(connection, "select NAME_ from CH_FONT_INCIDENT where CASE_ = ?", caseNumber));
     }
 
-    /** Returns the oldest first. */
-    public List<Incident> findAll() {
+    /** Returns a page of incidents, oldest first. The first page is 0. */
+    public List<Incident> findPage(int page) {
         return Jdbc.query(
                 connection,
-                "select * from CH_FONT_INCIDENT order by AT_, CASE_, NAME_ limit ?",
+                "select * from CH_FONT_INCIDENT order by AT_, CASE_, NAME_ limit ? offset ?",
                 row -> {
                     String number = row.getString("CASE_");
                     String name = row.getString("NAME_");
@@ -108,7 +108,8 @@ public record FontIncidentStore(Connection connection, SubjectKeyStore keys, Eng
                             new String(characters, StandardCharsets.UTF_8),
                             Instant.ofEpochMilli(row.getLong("AT_")));
                 },
-                MAX_ROWS);
+                PAGE_SIZE,
+                page * PAGE_SIZE);
     }
 
     private void notify(String caseNumber, boolean waits) {

@@ -1,6 +1,7 @@
 package org.chancery.engine.printing;
 
 import java.sql.Connection;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.RecordId;
@@ -31,13 +33,22 @@ import org.chancery.printing.FontSet;
 import org.chancery.printing.PageTemplate;
 
 /** Implements {@link PrintService} in one shard. */
-record DefaultPrintService(ModuleContext context) implements PrintService {
+final class DefaultPrintService implements PrintService {
 
     /** The key of files that are about nobody. */
     private static final String NO_SUBJECT = "issued-files";
 
     private static final String CONTENT = "content";
     private static final int MAX_CLOSED_PER_RECORD = 20;
+    /** Fonts change only with a restart, so a later scan finds only erasures, and what other leaders have left. */
+    private static final Duration SCAN_INTERVAL = Duration.ofMinutes(10);
+
+    private final ModuleContext context;
+    private volatile long nextScan = System.nanoTime();
+
+    DefaultPrintService(ModuleContext context) {
+        this.context = context;
+    }
 
     @Override
     public List<Letter> listLetters(Actor actor, String caseNumber) {
@@ -181,7 +192,7 @@ record DefaultPrintService(ModuleContext context) implements PrintService {
     public List<FontIncident> listIncidents(Actor actor) {
         Map<String, FontIncident> byCharacters = new LinkedHashMap<>();
         for (Incident one :
-                context.transactions().run(connection -> incidents(connection).findAll())) {
+                context.transactions().run(connection -> incidents(connection).findPage(0))) {
             String missing = findMissingCharacters(one.characters());
             byCharacters.merge(
                     missing,
@@ -194,13 +205,21 @@ record DefaultPrintService(ModuleContext context) implements PrintService {
 
     /** Closes some of the incidents whose characters this node can print, or that an erasure has emptied. */
     void closeIncidents() {
+        if (System.nanoTime() - nextScan < 0) {
+            return;
+        }
         context.transactions().run(connection -> {
-            List<Incident> solved = incidents(connection).findAll().stream()
+            List<Incident> solved = Stream.iterate(0, page -> page + 1)
+                    .map(incidents(connection)::findPage)
+                    .takeWhile(page -> !page.isEmpty())
+                    .flatMap(List::stream)
                     .filter(one -> findMissingCharacters(one.characters()).isEmpty())
                     .limit(MAX_CLOSED_PER_RECORD)
                     .toList();
             solved.forEach(incidents(connection)::close);
-            if (!solved.isEmpty()) {
+            if (solved.isEmpty()) {
+                nextScan = System.nanoTime() + SCAN_INTERVAL.toNanos();
+            } else {
                 CaseEventRecorder.annotate(
                         connection,
                         new BusinessTransition(

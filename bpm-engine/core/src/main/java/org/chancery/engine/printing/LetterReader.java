@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
@@ -45,43 +47,60 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
 
     /** Later records only append to the list, so a letter keeps its number. */
     private List<FormalStep> findFormalSteps(List<Step> trail) {
-        // A clerk's request also sets the status; its letter is that of the request.
-        Set<Long> requests = trail.stream()
-                .filter(LetterReader::asksApplicant)
-                .map(Step::leaf)
-                .collect(Collectors.toSet());
         List<FormalStep> found = new ArrayList<>();
-        Object status = Status.OPEN.name();
-        for (Step step : trail) {
-            Object before = status;
-            if (step.transition().equals("status") && step.details().get("facts") instanceof Map<?, ?> facts) {
-                status = facts.get("status");
+        BiConsumer<LetterKind, Step> add = (kind, step) ->
+                found.add(new FormalStep(new Letter(found.size() + 1, kind, dayOf(step.at()), step.leaf()), step));
+        Status status = Status.OPEN;
+        boolean clockRuns = false;
+        boolean examined = false;
+        for (List<Step> record : trail.stream()
+                .collect(Collectors.groupingBy(Step::leaf, TreeMap::new, Collectors.toList()))
+                .values()) {
+            Step last = record.getLast();
+            Status before = status;
+            for (Step step : record) {
+                if (step.transition().equals("status") && step.details().get("facts") instanceof Map<?, ?> facts) {
+                    status = Status.valueOf((String) facts.get("status"));
+                }
+                // A rule counts only before the clock: many models start that first, and check the application later.
+                examined |= step.transition().equals("decision")
+                        ? !clockRuns
+                        : isCompletedByStaff(step) && !found.isEmpty();
+                clockRuns |= step.transition().equals("clock-started");
             }
-            Optional<LetterKind> kind = found.isEmpty()
-                    ? Optional.of(LetterKind.RECEIPT)
-                    : before.equals(status)
-                            ? classify(step, found)
-                            : classify(Status.valueOf((String) status)).filter(any -> !requests.contains(step.leaf()));
-            kind.ifPresent(one -> found.add(new FormalStep(new Letter(found.size() + 1, one, dayOf(step.at())), step)));
+            if (found.isEmpty()) {
+                add.accept(LetterKind.RECEIPT, last);
+            }
+            Optional<Step> request =
+                    record.stream().filter(LetterReader::asksApplicant).findFirst();
+            if (request.isPresent()) {
+                add.accept(LetterKind.CORRECTIONS, request.get());
+            } else if (status == Status.OPEN
+                    && clockRuns
+                    && examined
+                    && found.stream().noneMatch(one -> one.letter().kind() == LetterKind.ACCEPTANCE)) {
+                add.accept(LetterKind.ACCEPTANCE, last);
+            } else if (status != before) {
+                classify(before, status).ifPresent(kind -> add.accept(kind, last));
+            }
         }
         return found;
     }
 
-    private static Optional<LetterKind> classify(Step step, List<FormalStep> earlier) {
-        if (asksApplicant(step)) {
-            return Optional.of(LetterKind.CORRECTIONS);
-        }
-        return Optional.of(LetterKind.ACCEPTANCE)
-                .filter(kind -> step.transition().equals("clock-started")
-                        && earlier.stream().noneMatch(one -> one.letter().kind() == kind));
+    private boolean isCompletedByStaff(Step step) {
+        return step.transition().equals("completed")
+                && !Set.of("", Actor.PUBLIC).contains(step.organisation())
+                && !step.actor().equals(file.applicant());
     }
 
-    private static Optional<LetterKind> classify(Status status) {
+    private static Optional<LetterKind> classify(Status before, Status status) {
         return Optional.ofNullable(
                 switch (status) {
                     case SUPPLEMENT_ASKED -> LetterKind.CORRECTIONS;
                     case GRANTED, GRANTED_IN_PART -> LetterKind.GRANT;
                     case REFUSED -> LetterKind.REFUSAL;
+                    case TERMINATED ->
+                        before == Status.GRANTED || before == Status.GRANTED_IN_PART ? LetterKind.REVOCATION : null;
                     default -> null;
                 });
     }
@@ -114,7 +133,7 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                 letter.name(),
                 letter.kind().type(),
                 then.definitionId(),
-                asksApplicant(step) ? step.organisation() : findResponsibleOffice(process),
+                findResponsibleOffice(process),
                 letter.date(),
                 asksApplicant(step)
                         ? List.of(readRequest(step))
@@ -125,6 +144,8 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                         file.applicant(),
                         dayOf(file.startedAt()),
                         then.summary().status(),
+                        letter.kind().isDecision()
+                                && file.status() != then.summary().status(),
                         due.map(this::dayOf),
                         process.legalBasis())));
     }
@@ -147,7 +168,9 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
     /** Returns the keys of the fields that explain the step. */
     private List<String> explanation(LetterKind kind, CaseService.View then, ProcessMetadata process) {
         ServiceOutline outline = context.models().outline(then.definitionId());
-        if (kind == LetterKind.REFUSAL || kind == LetterKind.GRANT && process.reviewsAppeals()) {
+        if (kind == LetterKind.REFUSAL
+                || kind == LetterKind.REVOCATION
+                || kind == LetterKind.GRANT && process.reviewsAppeals()) {
             return process.reasonFields();
         }
         if (kind == LetterKind.GRANT) {
@@ -155,7 +178,7 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                     .map(CaseService.Field::name)
                     .filter(key -> outline.fields().get(key) instanceof ServiceOutline.Field field
                             && field.result()
-                            && field.source() == ServiceOutline.Source.COMPUTED)
+                            && field.source() != ServiceOutline.Source.STAFF)
                     .toList();
         }
         Set<String> forms = outline.tasks().stream()
@@ -203,7 +226,7 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                 .orElseThrow(() -> new EngineException.NotCurrent(null));
         return new DocumentContent.Field(
                 PrintService.REQUEST_FIELD,
-                "",
+                step.organisation(),
                 question.state() == DocumentService.State.SHOWN ? Optional.of(question.text()) : Optional.empty());
     }
 

@@ -2,6 +2,7 @@ package org.chancery.engine.scenario;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,8 @@ final class SandboxScenarioRun {
         List<DocumentContent> documents = new ArrayList<>();
         for (int number = 1; number <= interpreter.driver().countCases(); number++) {
             interpreter.driver().selectCase(number);
-            EngineModules.enabled(ScenarioExtension.class).forEach(module -> documents.addAll(module.listDocuments(scenario)));
+            EngineModules.enabled(ScenarioExtension.class)
+                    .forEach(module -> documents.addAll(module.listDocuments(scenario)));
         }
         return Optional.of(documents);
     }

@@ -104,7 +104,7 @@ class AccountPacksTest {
 
         SignatureService signatures = NODE.service(SignatureService.class);
         assertThat(signatures.get(buyer, sale, 1).text())
-                .contains("马示例", "刘示例", "650102001001GB00002W00000000", "1280000")
+                .contains("马示例", "刘示例", "650102001001GB00002W00000000", "1,280,000.00 (壹佰贰拾捌万元整)")
                 .doesNotContain(SELLER_ID, SELLER_ACCOUNT, BUYER_ID);
         assertThat(signatures.list(coOwner, sale)).isEmpty();
 

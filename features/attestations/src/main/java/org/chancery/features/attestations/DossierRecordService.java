@@ -10,7 +10,7 @@ import org.chancery.engine.api.Permission;
 public interface DossierRecordService {
 
     /**
-     * @param event {@link Dossier#EVENT} or {@code file-sealed}
+     * @param type {@link Dossier#EVENT} or {@code file-sealed}
      * @param certificate the SHA-256 of the certificate that will seal it, in base64url
      * @param content the {@linkplain Dossier#digest digest} of a dossier's files, or the SHA-256 of the unsigned PDF
      * @return the record's id
@@ -18,7 +18,7 @@ public interface DossierRecordService {
      */
     @Permission(NODE)
     @Command("dossiers.record")
-    String record(Actor exporter, String event, String certificate, String content);
+    String recordSealing(Actor exporter, String type, String certificate, String content);
 
     /** Returns a record's receipt. Waits a few seconds for the witnesses. */
     @Permission(NODE)

@@ -1,6 +1,8 @@
 package org.chancery.console.page;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Optional;
+import java.util.Set;
 import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
@@ -16,5 +18,13 @@ public final class PublicAddress {
                         ? ServletUriComponentsBuilder.fromContextPath(request).toUriString()
                         : configured.replaceAll("/+$", ""))
                 + "/";
+    }
+
+    /** Like {@link #of}, for an address that others will rely on. Empty if the client could have chosen it. */
+    public static Optional<String> findTrusted(Environment settings, HttpServletRequest request) {
+        return Optional.of(of(settings, request))
+                .filter(any ->
+                        !settings.getProperty("chancery.mail.console", "").isBlank()
+                                || Set.of("localhost", "127.0.0.1").contains(request.getServerName()));
     }
 }

@@ -2,11 +2,18 @@ package org.chancery.console.print;
 
 import com.vaadin.flow.component.html.Anchor;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.chancery.console.page.HtmlElements;
 import org.chancery.console.page.PortalRenderer;
 import org.chancery.console.shell.DownloadResponses;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.web.SlidingWindowCounter;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.document.DocumentPolicy;
@@ -22,6 +29,7 @@ import org.chancery.printing.RendererProcess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
@@ -34,6 +42,16 @@ public final class DocumentPrinter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DocumentPrinter.class);
 
+    private static final int RENDERINGS_PER_HOUR = 60;
+    private static final int MAX_USERS = 100_000;
+
+    /** Guards itself and {@link #rendering}. */
+    private final SlidingWindowCounter renderings =
+            new SlidingWindowCounter(RENDERINGS_PER_HOUR, Duration.ofHours(1), MAX_USERS);
+    /** The users who are waiting for the renderer. Each may have only one place in its queue. */
+    private final Set<String> rendering = new HashSet<>();
+
+    private final ErrorMessages errors;
     private final Engine engine;
     private final Optional<DocumentSealer> sealer;
     private final PortalRenderer portal;
@@ -47,10 +65,12 @@ public final class DocumentPrinter implements AutoCloseable {
             DocumentPolicy policy,
             Optional<DocumentSealer> sealer,
             PortalRenderer portal,
+            ErrorMessages errors,
             Environment settings) {
         this.engine = engine;
         this.sealer = sealer;
         this.portal = portal;
+        this.errors = errors;
         this.demo = settings.matchesProfiles("demo");
         this.renderer = new RendererProcess(new FontSet(policy.fonts()));
         this.previewRenderer = new RendererProcess(new FontSet(policy.fonts()));
@@ -71,9 +91,18 @@ public final class DocumentPrinter implements AutoCloseable {
             if (request.getServletPath().startsWith("/api/")) {
                 throw error;
             }
-            return portal.render(request, page -> {
-                throw error;
-            });
+            if (!error.code().startsWith("print.")) {
+                return portal.render(request, page -> {
+                    throw error;
+                });
+            }
+            ResponseEntity<String> explanation = portal.render(
+                    request,
+                    page -> page.heading(page.t("print.unavailable"))
+                            .add(
+                                    HtmlElements.paragraph(errors.text(error, page.locale())),
+                                    HtmlElements.paragraph(HtmlElements.anchor("./", page.t("portal.account")))));
+            return new ResponseEntity<>(explanation.getBody(), explanation.getHeaders(), HttpStatus.CONFLICT);
         }
     }
 
@@ -105,11 +134,18 @@ public final class DocumentPrinter implements AutoCloseable {
 
     private PrintedDocument render(Actor user, Printout printout, boolean withSeal) {
         DocumentContent content = printout.content();
+        admit(user.personId());
         try {
             return renderer.render(toJob(printout, withSeal, false));
         } catch (PrintException e) {
             if (e.reason() == PrintException.Reason.MISSING_CHARACTERS) {
-                service().reportWaiting(user, content.caseNumber(), content.name(), content.subjects(), e.detail());
+                service()
+                        .reportWaiting(
+                                user,
+                                content.caseNumber(),
+                                content.letter().isPresent() ? PrintService.LETTER_TEMPLATE : content.name(),
+                                content.subjects(),
+                                e.detail());
             } else if (e.reason() != PrintException.Reason.BUSY) {
                 LOG.error(
                         "The template {} of {} cannot be printed: {} {}",
@@ -120,6 +156,23 @@ public final class DocumentPrinter implements AutoCloseable {
                 throw new EngineException.NotPermitted("print.broken", Map.of());
             }
             throw refusal(e);
+        } finally {
+            synchronized (renderings) {
+                rendering.remove(user.personId());
+            }
+        }
+    }
+
+    private void admit(String user) {
+        synchronized (renderings) {
+            Instant now = Instant.now();
+            if (renderings.retryAfter(user, now).isPresent()) {
+                throw new EngineException.NotPermitted("print.too-often", Map.of());
+            }
+            if (!rendering.add(user)) {
+                throw refusal(new PrintException(PrintException.Reason.BUSY, ""));
+            }
+            renderings.increment(user, now);
         }
     }
 

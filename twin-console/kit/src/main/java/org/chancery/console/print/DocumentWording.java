@@ -22,6 +22,8 @@ import org.chancery.printing.PrintValue;
  */
 public record DocumentWording(MessageBundles messages, Function<Locale, Map<String, String>> pack) {
 
+    private static final int MAX_LINES = 40;
+
     /** Returns one of the console's texts. Each parameter is used in the text's language. */
     public PrintValue message(String key, PrintValue... parameters) {
         return inBoth(locale -> messages.getTranslation(
@@ -89,8 +91,13 @@ public record DocumentWording(MessageBundles messages, Function<Locale, Map<Stri
             default ->
                 inBoth(locale -> new FieldValueFormatter(
                                 pack.apply(locale), text -> messages.getTranslation(text, locale))
-                        .format(key, CaseValues.toText(value)));
+                        .format(key, limitLines(CaseValues.toText(value))));
         };
+    }
+
+    /** A text of many short lines would exceed the limit on pages, and could never be printed. */
+    private static String limitLines(String text) {
+        return text.lines().count() > MAX_LINES ? text.replaceAll("\\R+", " ") : text;
     }
 
     static PrintValue join(List<PrintValue> values, PrintValue separator) {

@@ -2,6 +2,7 @@ package org.chancery.console.print;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.chancery.engine.api.printing.DocumentContent;
 import org.chancery.printing.PageTemplate;
 import org.chancery.printing.PrintValue;
@@ -28,10 +29,12 @@ public record Printout(
         return new Printout(content, template, all, checkPath, warning);
     }
 
-    /** @param baseUrl the deployment's public address, with a final slash */
-    public Printout withCheckPage(String baseUrl, String path) {
+    /** @param baseUrl the deployment's public address, with a final slash; without it, the document has no QR code */
+    public Printout withCheckPage(Optional<String> baseUrl, String path) {
         return new Printout(content, template, values, path, warning)
-                .with(Map.of("checkAddress", PrintValue.of(baseUrl + path)));
+                .with(Map.of(
+                        "checkAddress",
+                        PrintValue.of(baseUrl.map(base -> base + path).orElse(""))));
     }
 
     public Printout withWarning(PrintValue text) {

@@ -7,13 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.OfficeProperties;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.printing.DocumentContent;
@@ -56,13 +56,19 @@ public record PrintoutFactory(
     }
 
     /**
-     * Returns a person's or a company's name.
+     * Returns a person's or a company's name. One that a citizen has only typed says so, because it can be any text.
      *
      * @throws EngineException.NotPermitted if it cannot be read, because no document may get a placeholder instead
      */
     public PrintValue name(String personId) {
-        return DocumentWording.inBoth(locale -> people.name(personId, locale)
+        PrintValue name = DocumentWording.inBoth(locale -> people.name(personId, locale)
                 .orElseThrow(() -> new EngineException.NotPermitted("print.no-name", Map.of())));
+        boolean typed = engine.accounts()
+                .findByPersonId(personId)
+                .filter(account ->
+                        account.access().isCitizen() && account.profile().assurance() == UserAccount.AssuranceLevel.LOW)
+                .isPresent();
+        return typed ? new DocumentWording(messages, locale -> Map.of()).message("print.unverified-name", name) : name;
     }
 
     /**
@@ -105,13 +111,15 @@ public record PrintoutFactory(
         values.put("issuingDepartment", words.department(content.department()));
         values.put("issueDate", PrintValue.of(content.issuedOn()));
         Printout printout = new Printout(content, template, values, "", "");
+        if (content.letter().filter(LetterDetails::replaced).isPresent()) {
+            return printout.withWarning(words.message("letter.replaced"));
+        }
         return content.isComplete() ? printout : printout.withWarning(words.message("print.incomplete"));
     }
 
     private static Map<String, PrintValue> describe(
             DocumentContent content, LetterDetails letter, DocumentWording words) {
-        boolean decides = Set.of(LetterKind.GRANT, LetterKind.REFUSAL)
-                .contains(letter.letter().kind());
+        boolean decides = letter.letter().kind().isDecision();
         boolean adverse = decides && letter.status() != CaseService.Status.GRANTED;
         List<PrintValue> laws = letter.legalBasis().stream()
                 .filter(any -> decides)
@@ -139,10 +147,13 @@ public record PrintoutFactory(
         LetterKind kind = letter.letter().kind();
         List<PrintValue> rows = new ArrayList<>();
         rows.add(DocumentWording.labelled(PrintValue.of(content.caseNumber()), words.message("letter.case")));
-        if (kind == LetterKind.GRANT || kind == LetterKind.REFUSAL) {
+        if (kind.isDecision()) {
             rows.add(DocumentWording.labelled(
                     words.text("outcome." + letter.status(), words.message("status." + letter.status())),
                     words.message("letter.outcome")));
+            Optional.of(words.text("status." + letter.status(), PrintValue.of("")))
+                    .filter(text -> !text.chinese().isEmpty())
+                    .ifPresent(text -> rows.add(DocumentWording.labelled(text, words.message("letter.meaning"))));
         }
         for (DocumentContent.Field field : content.fields()) {
             String problem = "problem." + field.key() + ".";
@@ -154,7 +165,8 @@ public record PrintoutFactory(
                 rows.add(DocumentWording.labelled(
                         words.text(problem + value, worded), words.message("letter.correction")));
             } else if (field.key().equals(PrintService.REQUEST_FIELD)) {
-                rows.add(DocumentWording.labelled(worded, words.message("letter.correction")));
+                rows.add(DocumentWording.labelled(
+                        worded, words.message("letter.request", words.department(field.label()))));
             } else if (pack.keySet().stream().noneMatch(key -> key.startsWith(problem))) { // else the check has passed
                 rows.add(worded);
             }

@@ -67,7 +67,7 @@ class DocumentTemplatePanel extends Div {
                         "template-source", getTranslation("template.source"), getTranslation("template.source.hint"))
                 .with("rows", "24")
                 .with("spellcheck", "false");
-        source.onChange(this::save);
+        source.inputElement().addEventListener("change", left -> save()); // not at each key: a save is a revision
     }
 
     /** Shows the saved template. */
@@ -155,7 +155,8 @@ class DocumentTemplatePanel extends Div {
         byte[][] pictures = printer.preview(
                         content.letter().isPresent()
                                 ? printout
-                                : printout.withCheckPage("https://example.org/", "check/document/" + content.name()))
+                                : printout.withCheckPage(
+                                        Optional.of("https://example.org/"), "check/document/" + content.name()))
                 .previews();
         for (int page = 0; page < pictures.length; page++) {
             pages.add(new Image(toDataUrl("png", pictures[page]), getTranslation("template.page", page + 1)));

@@ -31,6 +31,7 @@ public record DocumentContent(
     /**
      * @param applicant a person id
      * @param status the case's, at that step
+     * @param replaced whether it states a decision that the case no longer has
      * @param due the office's deadline in an acceptance, and the applicant's in a request for corrections
      * @param legalBasis the provisions that the process names
      */
@@ -39,6 +40,7 @@ public record DocumentContent(
             String applicant,
             LocalDate appliedOn,
             CaseService.Status status,
+            boolean replaced,
             Optional<LocalDate> due,
             List<String> legalBasis) {}
 

@@ -31,7 +31,7 @@ public interface PrintService {
     /** The template of every kind of letter for which a pack has no other. */
     String LETTER_TEMPLATE = "letter";
 
-    /** The key of the field with the text of a clerk's request for corrections. */
+    /** The key of the field with the text of a clerk's request for corrections. Its label is their department. */
     String REQUEST_FIELD = "#request";
 
     /** What a letter's template can print, besides the values of every document. */
@@ -93,7 +93,7 @@ public interface PrintService {
     @Permission(NODE)
     Set<String> findWaiting(@RouteByCase String caseNumber);
 
-    /** Returns this shard's incidents, oldest first. They name no case, because a rare character is part of a name. */
+    /** Returns this shard's oldest 1,000 incidents, grouped by their characters. They name no case, because a rare character is part of a name. */
     @Permission(
             roles = {ADMINISTRATOR, PROCESS_OPERATOR},
             denial = "operation.role")
@@ -105,7 +105,14 @@ public interface PrintService {
         ACCEPTANCE,
         CORRECTIONS,
         GRANT,
-        REFUSAL;
+        REFUSAL,
+        /** The case was terminated after a grant. */
+        REVOCATION;
+
+        /** Returns whether its letters state the outcome of a case. */
+        public boolean isDecision() {
+            return this == GRANT || this == REFUSAL || this == REVOCATION;
+        }
 
         /** Returns the {@linkplain DocumentContent#type type} of its letters, such as {@code letter-refusal}. */
         public String type() {
@@ -113,12 +120,15 @@ public interface PrintService {
         }
     }
 
-    /** @param number its position in the case, from 1 */
-    record Letter(int number, LetterKind kind, LocalDate date) {
+    /**
+     * @param number its position in the case, from 1
+     * @param leaf the record of its step
+     */
+    record Letter(int number, LetterKind kind, LocalDate date, long leaf) {
 
         /** Returns the {@linkplain DocumentContent#name name} of the document. */
         public String name() {
-            return LETTER_TEMPLATE + "-" + number;
+            return kind.type() + "-" + leaf + "-" + number;
         }
     }
 

@@ -66,7 +66,7 @@ record DepartmentSealer(AttestationScreenContext context, AttestationProperties 
                         context.office());
             }
             DossierRecordService records = context.engine().service(DossierRecordService.class);
-            String record = records.record(
+            String record = records.recordSealing(
                     downloader,
                     PdfSeal.EVENT,
                     Signer.fingerprint(seal.certificate()),

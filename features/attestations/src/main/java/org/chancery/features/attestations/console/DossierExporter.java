@@ -87,7 +87,7 @@ record DossierExporter(AttestationScreenContext context, LogKeyFile keyFile) {
                 Signer.fingerprint(office.seals().require(SealStore.OFFICE).certificate());
         addText.accept(
                 Dossier.EXPORT,
-                records.receipt(records.record(user, Dossier.EVENT, certificate, Dossier.digest(files))));
+                records.receipt(records.recordSealing(user, Dossier.EVENT, certificate, Dossier.digest(files))));
         return AsicContainer.write(
                 files,
                 manifest -> CadesSignature.create(

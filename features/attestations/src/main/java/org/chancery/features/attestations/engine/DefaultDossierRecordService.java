@@ -25,7 +25,7 @@ record DefaultDossierRecordService(AttestationContext context, WriteRateLimiter 
     }
 
     @Override
-    public String record(Actor exporter, String type, String certificate, String content) {
+    public String recordSealing(Actor exporter, String type, String certificate, String content) {
         limiter.acquire(exporter.personId(), 1);
         UUID id = CommandIdContext.nextOrRandom();
         BusinessTransition event = new BusinessTransition(type, context.now())

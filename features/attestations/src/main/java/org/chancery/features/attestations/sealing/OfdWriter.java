@@ -76,9 +76,8 @@ public final class OfdWriter {
             for (int number = 0; number < pdf.getNumberOfPages(); number++) {
                 PDRectangle size = pdf.getPage(number).getMediaBox();
                 pages.renderPageToGraphics(
-                                number,
-                                ofd.newPage(toMillimetres(size.getWidth()), toMillimetres(size.getHeight())),
-                                (float) MILLIMETRES_PER_POINT);
+                        number, ofd.newPage(toMillimetres(size.getWidth()), toMillimetres(size.getHeight())), (float)
+                                MILLIMETRES_PER_POINT);
             }
             pageHeight = pdf.getPage(area.page()).getMediaBox().getHeight();
             CustomDatas fields = new CustomDatas();

@@ -37,7 +37,8 @@ record IssuedDocumentController(IssuedDocumentsConsoleModule module, Environment
             IssuedDocumentService.Printable document = module.documents().read(user, code);
             Printout printout = module.printouts()
                     .create(document.content())
-                    .withCheckPage(PublicAddress.of(settings, request), DocumentCheckController.PATH + "/" + code);
+                    .withCheckPage(
+                            PublicAddress.findTrusted(settings, request), DocumentCheckController.PATH + "/" + code);
             return isSealable(document.validity())
                     ? printout
                     : printout.withWarning(module.printouts()

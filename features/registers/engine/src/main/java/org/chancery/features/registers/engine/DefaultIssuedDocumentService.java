@@ -102,12 +102,7 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
 
     @Override
     public IssuedDocument get(Actor actor, String code) {
-        context.shard()
-                .main()
-                .services()
-                .service(AccountService.class)
-                .findByPersonId(actor.personId())
-                .ifPresent(account -> account.profile().requireNotLowered()); // a thief may have recovered it
+        requireNotLowered(actor);
         return context.shard()
                 .disclosures()
                 .disclose(session -> context.transactions()
@@ -155,7 +150,18 @@ record DefaultIssuedDocumentService(ModuleContext context) implements IssuedDocu
                         EntryVersion.keyHash(stored.register(), stored.key())));
     }
 
+    /** A thief may have recovered the account. */
+    private void requireNotLowered(Actor user) {
+        context.shard()
+                .main()
+                .services()
+                .service(AccountService.class)
+                .findByPersonId(user.personId())
+                .ifPresent(account -> account.profile().requireNotLowered());
+    }
+
     private <T> T readOwn(Actor holder, String code, BiFunction<Connection, Stored, T> reader) {
+        requireNotLowered(holder);
         return context.transactions()
                 .run(connection -> new IssuedDocumentRepository(connection)
                         .find(code)
