@@ -22,11 +22,15 @@ import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.cases.CaseService;
+import org.chancery.engine.api.cases.CaseService.Status;
 import org.chancery.engine.api.cases.NextAction;
 import org.chancery.engine.api.cases.PartyService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.api.notification.NotificationService.CaseNotification;
+import org.chancery.engine.api.printing.DocumentContent;
+import org.chancery.engine.api.printing.PrintService;
+import org.chancery.engine.api.printing.PrintService.LetterKind;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.scenario.ScenarioEnvironment;
 import org.chancery.engine.scenario.ScenarioInterpreter;
@@ -65,6 +69,8 @@ class NextActionScenarioIT {
 
     private static final Set<String> SEEN = new TreeSet<>();
 
+    private static final Set<String> UNEXPLAINED = new TreeSet<>();
+
     private record Expected(String element, Optional<Instant> due) {}
 
     @TestFactory
@@ -76,7 +82,9 @@ class NextActionScenarioIT {
 
     @AfterAll
     static void scenariosReachedEveryKindOfAction() {
+        assertThat(UNEXPLAINED).as("letters without a reason").isEmpty();
         assertThat(SEEN)
+                .contains("letter ACCEPTANCE", "letter CORRECTIONS", "letter REVOCATION")
                 .contains("supplement TASK ENDS", "confirm TASK ENDS", "answer TASK CONTINUES", "exam TASK WAITS")
                 .contains("payDeposit PAYMENT ENDS", "openBid TASK ENDS", "deposit PAYMENT ENDS")
                 .contains("agree INVITATION ENDS", "signAsSeller TASK ENDS", "examine INSTRUCTION WAITS")
@@ -97,6 +105,10 @@ class NextActionScenarioIT {
                             .filter(summary -> summary.ended().isEmpty())
                             .forEach(summary -> check(environment, summary, file + ": " + line));
                 }
+                environment
+                        .cases()
+                        .list(ScenarioActors.AUDITOR, "", 0, 100)
+                        .forEach(summary -> checkLetters(environment, summary, file));
             });
         }
     }
@@ -124,6 +136,33 @@ class NextActionScenarioIT {
             actions.forEach(action -> SEEN.add(action.element() + " " + action.kind() + " " + action.ifMissed()));
             if (!actions.isEmpty()) {
                 checkNotifications(environment, file, person, actions, where);
+            }
+        }
+    }
+
+    /** Each decision has its letter, and one that asks or refuses says why. */
+    private static void checkLetters(ScenarioEnvironment environment, CaseService.Summary summary, String where) {
+        CaseEntity file = environment
+                .transactions()
+                .run(connection -> new CaseRepository(connection).findByNumber(summary.number()))
+                .orElseThrow();
+        PrintService printing = environment.service(PrintService.class);
+        List<PrintService.Letter> letters = printing.listLetters(citizen(file.applicant()), file.number());
+        if (!file.isExOfficio() && Set.of(Status.GRANTED, Status.REFUSED).contains(summary.status())) {
+            assertThat(letters)
+                    .as(where)
+                    .extracting(PrintService.Letter::kind)
+                    .contains(summary.status() == Status.GRANTED ? LetterKind.GRANT : LetterKind.REFUSAL);
+        }
+        for (PrintService.Letter letter : letters) {
+            DocumentContent content = printing.readLetter(citizen(file.applicant()), file.number(), letter.number());
+            Status status = content.letter().orElseThrow().status();
+            SEEN.add("letter " + letter.kind());
+            if (Set.of(LetterKind.CORRECTIONS, LetterKind.REFUSAL, LetterKind.REVOCATION)
+                            .contains(letter.kind())
+                    && content.fields().isEmpty()
+                    && !environment.models().texts(content.definitionId(), "en").containsKey("status." + status)) {
+                UNEXPLAINED.add(summary.service() + " " + letter.kind() + " in " + where);
             }
         }
     }

@@ -151,6 +151,8 @@ public record PrintoutFactory(
             rows.add(DocumentWording.labelled(
                     words.text("outcome." + letter.status(), words.message("status." + letter.status())),
                     words.message("letter.outcome")));
+        }
+        if (kind.isDecision() || letter.status() == CaseService.Status.SUPPLEMENT_ASKED) {
             Optional.of(words.text("status." + letter.status(), PrintValue.of("")))
                     .filter(text -> !text.chinese().isEmpty())
                     .ifPresent(text -> rows.add(DocumentWording.labelled(text, words.message("letter.meaning"))));

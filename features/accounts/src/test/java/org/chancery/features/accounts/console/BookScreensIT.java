@@ -27,6 +27,9 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.chancery.audit.VerifyCommand;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RouteCheck;
@@ -94,7 +97,7 @@ class BookScreensIT {
     }
 
     @Test
-    void applicantPaysAndIsRefundedOnceTheBankIsBackAndTheOrderIsFinal() {
+    void applicantPaysAndIsRefundedOnceTheBankIsBackAndTheOrderIsFinal() throws IOException {
         Payment request = node.requestDeposit("1280.50");
         Page founder = open("founder", "case/" + request.caseNumber());
         assertThat(founder.locator(".payment-request")).containsText("¥1,280.50");
@@ -108,6 +111,11 @@ class BookScreensIT {
 
         founder.locator(".payment-request button").press("Enter");
         assertThat(founder.locator(".payment-history")).containsText("We have received this payment");
+        Path receipt = founder.waitForDownload(founder.getByText("Payment receipt (PDF)")::click)
+                .path();
+        try (PDDocument document = Loader.loadPDF(receipt.toFile())) {
+            assertThat(new PDFTextStripper().getText(document)).contains(request.id(), "1,280.50", "壹仟贰佰捌拾元伍角");
+        }
         assertThat(founder.locator(".case-actions")).containsText("We are working");
 
         Page clerk = open("finance", "books/cash/reconciliation");
