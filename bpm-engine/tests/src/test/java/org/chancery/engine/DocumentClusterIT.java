@@ -6,6 +6,7 @@ import static org.chancery.engine.fixtures.TestActors.AMR_WANG;
 import static org.chancery.engine.fixtures.TestActors.FOUNDER;
 
 import java.time.Clock;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.document.DocumentService.Party;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.printing.PrintService;
 import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.engine.node.EngineNode;
@@ -71,6 +73,31 @@ class DocumentClusterIT extends ThreeNodeFixture {
             assertThat(there.content(AMR_LI, number, id).bytes()).isEqualTo(largest);
             assertThat(there.findDraft(AMR_LI, task).orElseThrow().values()).isEqualTo(draft);
             assertThat(there.unreadMentions(AMR_WANG)).isOne();
+        }
+    }
+
+    @Test
+    void firstSealedFileWinsOnEveryNodeAndAnIncidentIsOpenedOnce() throws InterruptedException {
+        Engine standby = standbys().getFirst();
+        PrintService printing = standby.service(PrintService.class);
+        String number = RETRY.call(() -> LicenceNodeFixture.submit(standby, "b"));
+        PrintService.IssuedFile file = new PrintService.IssuedFile("a.pdf", "amr", LocalDate.EPOCH, "");
+        Set<String> subjects = Set.of(FOUNDER.personId());
+        byte[] first = DocumentFixture.pdf("first", PrintService.MAX_FILE_BYTES);
+
+        for (byte[] content : List.of(first, DocumentFixture.pdf("second", 100))) {
+            RETRY.run(() -> printing.storeFile(FOUNDER, number, file, subjects, content));
+            RETRY.run(() -> printing.reportWaiting(FOUNDER, number, "b", subjects, "𠮷"));
+            assertThat(printing.findFile(number, "a.pdf"))
+                    .as("at once, at the standby")
+                    .hasValue(first);
+        }
+
+        catchUp();
+        for (Node node : nodes.values()) {
+            PrintService there = node.engine().service(PrintService.class);
+            assertThat(there.findFile(number, "a.pdf")).hasValue(first);
+            assertThat(there.findWaiting(number)).containsExactly("b");
         }
     }
 }

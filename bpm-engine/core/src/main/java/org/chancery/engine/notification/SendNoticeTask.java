@@ -30,7 +30,7 @@ import org.chancery.engine.spi.template.TemplateTask;
  *
  * @param texts the text by language tag
  */
-record SendNoticeTask(Map<String, String> texts) implements TemplateTask {
+public record SendNoticeTask(Map<String, String> texts) implements TemplateTask {
 
     private static final String TEXT = "(?s).{1,1000}";
     private static final int MAX_VALUE_LENGTH = 100;

@@ -24,6 +24,7 @@ import org.chancery.engine.api.printing.PrintService;
 import org.chancery.engine.api.printing.PrintService.Letter;
 import org.chancery.engine.api.printing.PrintService.LetterKind;
 import org.chancery.engine.api.task.StandardActionService;
+import org.chancery.engine.notification.SendNoticeTask;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.FormField;
@@ -113,13 +114,14 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
     }
 
     Optional<DocumentContent> read(int number) {
-        return findFormalSteps(context.cases().auditTrail(applicant, file.number())).stream()
+        List<Step> trail = context.cases().auditTrail(applicant, file.number());
+        return findFormalSteps(trail).stream()
                 .filter(one -> one.letter().number() == number)
                 .findFirst()
-                .map(one -> toContent(one.letter(), one.step()));
+                .map(one -> toContent(one.letter(), one.step(), trail));
     }
 
-    private DocumentContent toContent(Letter letter, Step step) {
+    private DocumentContent toContent(Letter letter, Step step, List<Step> trail) {
         CaseService.View then = context.cases().view(applicant, file.number(), step.leaf());
         ProcessMetadata process = context.models().process(then.definitionId());
         Optional<Instant> due = switch (letter.kind()) {
@@ -128,6 +130,12 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                 Optional.ofNullable((String) step.details().get("due")).map(Instant::parse);
             default -> Optional.empty();
         };
+        List<DocumentContent.Field> fields = asksApplicant(step)
+                ? List.of(readRequest(step))
+                : Stream.concat(
+                                select(then, explanation(letter.kind(), then, process)).stream(),
+                                findNotices(letter, trail, process))
+                        .toList();
         return new DocumentContent(
                 file.number(),
                 letter.name(),
@@ -135,9 +143,7 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                 then.definitionId(),
                 findResponsibleOffice(process),
                 letter.date(),
-                asksApplicant(step)
-                        ? List.of(readRequest(step))
-                        : select(then, explanation(letter.kind(), then, process)),
+                fields,
                 findSubjects(),
                 Optional.of(new DocumentContent.LetterDetails(
                         letter,
@@ -209,6 +215,19 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                         field.labels().getOrDefault("zh-CN", field.name()),
                         field.value().map(text -> text)))
                 .toList();
+    }
+
+    /** Some models explain a decision with a notice in the same record. One with variables cannot be repeated later. */
+    private static Stream<DocumentContent.Field> findNotices(Letter letter, List<Step> trail, ProcessMetadata process) {
+        return trail.stream()
+                .filter(step -> letter.kind().isDecision() && step.leaf() == letter.leaf())
+                .map(Step::element)
+                .distinct()
+                .flatMap(element -> process.templates().get(element) instanceof SendNoticeTask notice
+                                && notice.inputs().isEmpty()
+                        ? Stream.of(
+                                new DocumentContent.Field(PrintService.NOTICE_FIELD, "", Optional.of(notice.texts())))
+                        : Stream.empty());
     }
 
     private DocumentContent.Field readRequest(Step step) {

@@ -163,7 +163,12 @@ public record PrintoutFactory(
             Map<String, String> pack = words.pack().apply(MessageBundles.CHINESE);
             PrintValue worded =
                     words.field(field.key(), field.label(), field.value().map(any -> parse(value)));
-            if (pack.containsKey(problem + value)) {
+            if (field.key().equals(PrintService.NOTICE_FIELD)
+                    && field.value().orElseThrow() instanceof Map<?, ?> texts) {
+                rows.add(DocumentWording.labelled(
+                        PrintValue.of((String) texts.get("zh-CN"), (String) texts.get("en")),
+                        words.message("letter.meaning")));
+            } else if (pack.containsKey(problem + value)) {
                 rows.add(DocumentWording.labelled(
                         words.text(problem + value, worded), words.message("letter.correction")));
             } else if (field.key().equals(PrintService.REQUEST_FIELD)) {

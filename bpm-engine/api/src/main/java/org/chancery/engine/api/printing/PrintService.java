@@ -34,6 +34,9 @@ public interface PrintService {
     /** The key of the field with the text of a clerk's request for corrections. Its label is their department. */
     String REQUEST_FIELD = "#request";
 
+    /** The key of a field with a notice of the model. Its value is a map of texts by language tag. */
+    String NOTICE_FIELD = "#notice";
+
     /** What a letter's template can print, besides the values of every document. */
     Set<String> LETTER_FIELDS =
             Set.of("documentNumber", "caseNumber", "serviceName", "applicantName", "legalBasis", "appealText");
