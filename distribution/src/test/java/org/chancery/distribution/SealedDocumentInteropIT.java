@@ -35,6 +35,7 @@ import org.apache.pdfbox.text.TextPosition;
 import org.chancery.cli.ChanceryCommand;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.account.AccountStore;
 import org.chancery.console.print.DocumentPrinter;
 import org.chancery.console.print.DocumentWording;
 import org.chancery.console.print.Printout;
@@ -42,6 +43,8 @@ import org.chancery.console.print.PrintoutFactory;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.workbench.DraftSession;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
@@ -286,6 +289,39 @@ class SealedDocumentInteropIT {
         byte[] copy = node.download("founder", path);
         assertThat(DocumentDownloads.text(copy)).contains("Cannotbeconfirmed").doesNotContain("马删除");
         assertThatThrownBy(() -> PdfSeal.verify(copy)).isInstanceOf(SignatureException.class);
+    }
+
+    @Test
+    void recoveredAccountGetsNoCertificateAndItsLettersSayThatItsNameIsNotVerified() throws IOException {
+        Engine engine = console.bean(Engine.class);
+        String user = "robbed@example.org";
+        Actor owner = new Actor("p-robbed", Actor.PUBLIC, Set.of(Actor.Role.APPLICANT), Set.of());
+        String hash = console.bean(AccountStore.class)
+                .findByUsername("founder")
+                .orElseThrow()
+                .passwordHash();
+        Map<String, String> names = Map.of("und", "马示例");
+        engine.accounts()
+                .provision(List.of(UserAccount.of(owner, user, names, hash)
+                        .with(new UserAccount.Profile(names, UserAccount.AssuranceLevel.HIGH, "65010219900307003X"))));
+        String number =
+                engine.cases().start(owner, "est", RegistrationCaseFixture.application("乌鲁木齐找回示例有限公司"), "robbed");
+        RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
+        IssuedDocumentService documents = engine.service(IssuedDocumentService.class);
+        String code = await().until(() -> documents.list(owner, number), found -> !found.isEmpty())
+                .getFirst()
+                .code();
+        assertThat(DocumentDownloads.text(node.download(user, "api/letters/" + number + "/1")))
+                .contains("马示例")
+                .doesNotContain("未经核验");
+
+        engine.accounts().recover(user, hash);
+
+        assertThat(node.get(user, "api/certificates/" + code + ".pdf").statusCode())
+                .isEqualTo(403);
+        assertThatThrownBy(() -> documents.getClaims(owner, code)).isInstanceOf(EngineException.NotPermitted.class);
+        assertThat(DocumentDownloads.text(node.download(user, "api/letters/" + number + "/2")))
+                .contains("未经核验");
     }
 
     /** Each shipped certificate, with the longest value of each field. */
