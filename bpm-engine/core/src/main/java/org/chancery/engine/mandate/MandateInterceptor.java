@@ -47,7 +47,7 @@ public record MandateInterceptor(
         if (!call.method().getParameters()[1].isAnnotationPresent(RouteById.class)) {
             return cases.findSummary(id);
         }
-        String sql = "select e.ROOT_PROC_INST_ID_ from ACT_RU_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
+        String sql = "select e.ROOT_PROC_INST_ID_ from ACT_RU_TASK t join ACT_RU_EXECUTION e on e.ID_ = t.PROC_INST_ID_"
                 + " where t.ID_ = ?";
         return cases.findByRoots(Jdbc.strings(connection, sql, id)).stream().findFirst();
     }
