@@ -177,6 +177,38 @@ abstract class DocumentChecks extends AbstractCaseDocumentChecks {
         assertThat(readableDocuments(TAX_ZHAO)).isEmpty();
     }
 
+    @Test
+    void taskThatReviewsADocumentOpensNoOtherAndItCannotBeWithdrawn() {
+        deploy(DocumentFixture.withEditedFile(
+                DocumentFixture.SERVICE,
+                "licence.bpmn",
+                model -> model.replace(
+                                "sourceRef=\"verdict\" targetRef=\"tax\"", "sourceRef='verdict' targetRef='seal'")
+                        .replaceFirst("(<userTask id=\"tax\"[^>]*)/>", """
+                                $1><extensionElements><camunda:properties>
+                                  <camunda:property name="reviewsDocument" value="sealed"/>
+                                </camunda:properties></extensionElements></userTask>
+                                <serviceTask id="seal" camunda:delegateExpression="\\${hashDocument}">
+                                  <extensionElements><camunda:properties>
+                                    <camunda:property name="hashIn" value="hash"/>
+                                    <camunda:property name="documentIn" value="sealed"/>
+                                  </camunda:properties></extensionElements></serviceTask>
+                                <sequenceFlow id="sealing" sourceRef="seal" targetRef="tax"/>""")));
+        try {
+            submit();
+        } finally {
+            deploy(DocumentFixture.SERVICE);
+        }
+        String earlier = documentService.attach(applicant, number, "bid.pdf", pdf("earlier", 100));
+        String sealed = documentService.attach(applicant, number, "bid.pdf", pdf("sealed", 100));
+        grant();
+        documentService.attach(applicant, number, "bid.pdf", pdf("rewritten", 100));
+
+        assertThat(readableDocuments(TAX_ZHAO)).containsExactly(sealed);
+        assertRejected("document.under-review", () -> documentService.withdrawDocument(applicant, number, sealed));
+        documentService.withdrawDocument(applicant, number, earlier);
+    }
+
     private static ServiceBundle withOpensDocuments(ServiceBundle service, String task, String value) {
         String property = "<extensionElements><camunda:properties><camunda:property name='opensDocuments' value='"
                 + value + "'/></camunda:properties></extensionElements>";

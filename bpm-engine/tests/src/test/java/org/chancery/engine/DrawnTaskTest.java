@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.chancery.engine.fixtures.TestActors.ADMIN;
 
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.ledger.Sha256;
@@ -49,11 +50,13 @@ class DrawnTaskTest {
             .mapToObj(i -> OrganisationFixture.staff("p-juror" + i, Set.of(Actor.Role.CLERK), "amr-jury"))
             .toList();
 
+    private static final StatisticsModels.ManualClock CLOCK = new StatisticsModels.ManualClock();
+
     private static OrganisationFixture fixture;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        fixture = new OrganisationFixture(directory, Clock.systemUTC());
+        fixture = new OrganisationFixture(directory, CLOCK);
         fixture.organisation.enrol(JURY);
         Map<String, byte[]> files = new HashMap<>(OrganisationFixture.files(PANEL));
         files.computeIfPresent(
@@ -67,7 +70,7 @@ class DrawnTaskTest {
     @AfterAll
     static void stop() {
         try (OrganisationFixture closing = fixture) {
-            closing.assertConsistentAndConformant(Clock.systemUTC());
+            closing.assertConsistentAndConformant(CLOCK);
         }
     }
 
@@ -89,21 +92,35 @@ class DrawnTaskTest {
     }
 
     @Test
-    void drawnPersonCannotPassTheTaskOnButAnAdministratorCan() {
+    void drawnPersonCannotPassTheTaskOn() {
         String number = fixture.submit("panel");
         String task = fixture.task(number, "first");
         Actor drawn = juror(holder(number, "first"));
         String friend = orderOf(number).getLast();
 
-        assertThat(catchThrowableOfType(NotPermitted.class, () -> fixture.tasks.release(drawn, task))
-                        .code())
-                .isEqualTo("task.drawn");
-        assertThat(catchThrowableOfType(NotPermitted.class, () -> fixture.organisation.delegate(drawn, task, friend))
-                        .code())
-                .isEqualTo("task.drawn");
+        assertRefusedByTheDraw(() -> fixture.tasks.release(drawn, task));
+        assertRefusedByTheDraw(() -> fixture.organisation.delegate(drawn, task, friend));
+    }
 
-        fixture.organisation.assign(ADMIN, task, friend);
-        assertThat(holder(number, "first")).isEqualTo(friend);
+    @Test
+    void administratorCanPassTheTaskOnlyToTheNextInTheDrawAndOnlyEveryThreeDays() {
+        String number = fixture.submit("panel");
+        String task = fixture.task(number, "first");
+        List<String> order = orderOf(number);
+        assertRefusedByTheDraw(() -> fixture.organisation.assign(ADMIN, task, order.get(2)));
+
+        CLOCK.advance(Duration.ofDays(3));
+        assertThat(fixture.organisation.eligibleAssignees(ADMIN, task)).containsExactly(order.get(2));
+        assertRefusedByTheDraw(() -> fixture.organisation.assign(ADMIN, task, order.get(3)));
+        assertRefusedByTheDraw(() -> fixture.tasks.release(ADMIN, task));
+        fixture.organisation.assign(ADMIN, task, order.get(2));
+
+        assertThat(holder(number, "first")).isEqualTo(order.get(2));
+        assertRefusedByTheDraw(() -> fixture.organisation.assign(ADMIN, task, order.get(3)));
+    }
+
+    private static void assertRefusedByTheDraw(ThrowingCallable action) {
+        assertThat(catchThrowableOfType(NotPermitted.class, action).code()).isEqualTo("task.drawn");
     }
 
     private static String lotOf(String number) {

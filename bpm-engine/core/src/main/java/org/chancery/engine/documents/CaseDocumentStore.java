@@ -264,6 +264,9 @@ record CaseDocumentStore(
             if (!viewer.is(row.by())) {
                 throw new NotPermitted("document.author-only", Map.of());
             }
+            if (accessPolicy.isReviewed(connection, viewer.file(), row)) {
+                throw new NotPermitted("document.under-review", Map.of());
+            }
             if (!row.withdrawn()) {
                 row.withdraw(connection, number, context.clock().instant());
                 recordTransition(connection, viewer.file(), "attachment-withdrawn", row);

@@ -1,21 +1,29 @@
 package org.chancery.engine.documents;
 
 import java.sql.Connection;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
+import org.chancery.engine.persistence.CaseHistoryService;
 import org.chancery.engine.persistence.TaskRequestRepository;
 import org.chancery.engine.persistence.TaskRequestRepository.TaskRequest;
+import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
 
 /**
  * Decides which staff may open the applicant's documents: those with an open task for which the model grants access. By
- * default, a task grants access if its form already shows every personal field of the application.
+ * default, a task grants access if its form already shows every personal field of the application. A task that
+ * reviews one document opens no other.
  */
 record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files) {
 
@@ -29,7 +37,36 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
                 .flatMap(task -> new TaskRequestRepository(connection).findByTask(task.id()).stream())
                 .map(TaskRequest::id)
                 .toList();
-        return row -> requests.contains(row.field());
+        Set<String> reviewed = findDocumentIds(
+                connection,
+                viewer.file(),
+                open.stream()
+                        .flatMap(task -> Stream.ofNullable(files.process(task.definitionId())
+                                .reviewedDocuments()
+                                .get(task.element())))
+                        .toList());
+        return row -> requests.contains(row.field()) || reviewed.contains(row.id());
+    }
+
+    /** Returns whether a task reviews the document, now or later. */
+    boolean isReviewed(Connection connection, CaseEntity file, DocumentRow row) {
+        return findDocumentIds(
+                        connection,
+                        file,
+                        files.process(file.definitionId()).reviewedDocuments().values())
+                .contains(row.id());
+    }
+
+    private static Set<String> findDocumentIds(Connection connection, CaseEntity file, Collection<String> variables) {
+        if (variables.isEmpty()) {
+            return Set.of();
+        }
+        Map<String, Object> values = CaseHistoryService.findVariables(connection, file.rootId());
+        return variables.stream()
+                .map(values::get)
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether the viewer may open all of the applicant's documents. */
@@ -47,6 +84,9 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
 
     private boolean grantsAccess(UserTaskService.Task task, String caseDefinitionId) {
         ProcessMetadata process = files.process(task.definitionId());
+        if (process.reviewedDocuments().containsKey(task.element())) {
+            return false;
+        }
         Boolean declared = process.opensDocuments().get(task.element());
         if (declared != null) {
             return declared;

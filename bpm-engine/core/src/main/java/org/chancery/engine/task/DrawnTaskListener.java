@@ -1,15 +1,19 @@
 package org.chancery.engine.task;
 
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.NotPermitted;
+import org.chancery.engine.api.account.OrganisationService.Member;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.organisation.TaskAssignment;
 import org.chancery.engine.persistence.CaseRepository;
@@ -20,37 +24,69 @@ import org.operaton.bpm.engine.delegate.TaskListener;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
  * Assigns a new task that has the property {@code drawnBy}. The members of its group are ordered by the SHA-256 of the
  * lot and their id, so cases with the same lot get the same people. The first who may do the task, and holds no other
  * task of the case, gets it. If there is none, the task stays open to the group.
+ *
+ * <p>Nobody chooses a replacement: once the holder has had the task for three days, a supervisor can pass it to the next
+ * person in that order.
  */
 final class DrawnTaskListener implements TaskListener {
+
+    private static final Duration HOLDING_PERIOD = Duration.ofDays(3);
 
     @Override
     public void notify(DelegateTask created) {
         TaskEntity task = (TaskEntity) created;
+        CaseLock.acquire(task.getExecution()); // two replacements must not be the same person
+        findNext(task, Optional.empty()).ifPresent(person -> {
+            task.setAssignee(person);
+            startHoldingPeriod(task);
+        });
+    }
+
+    /** Keeps the end of the period as the task's follow-up date. */
+    static void startHoldingPeriod(TaskEntity task) {
+        task.setFollowUpDate(Date.from(ClockUtil.getCurrentTime().toInstant().plus(HOLDING_PERIOD)));
+    }
+
+    /** Returns the only person who may replace the holder; empty during the holding period. */
+    static Optional<String> findReplacement(TaskEntity task, String holder) {
+        return task.getFollowUpDate() != null && task.getFollowUpDate().after(ClockUtil.getCurrentTime())
+                ? Optional.empty()
+                : findNext(task, Optional.of(holder));
+    }
+
+    /** After the last person, the order begins again. */
+    private static Optional<String> findNext(TaskEntity task, Optional<String> after) {
         String variable = lotVariableOf(task).orElseThrow();
         if (!(task.getVariable(variable) instanceof String lot) || lot.isBlank()) {
             throw new NotPermitted("value.not-set", Map.of("name", variable, "expression", variable));
         }
-        CaseLock.acquire(task.getExecution()); // two replacements must not be the same person
+        UnaryOperator<String> rank = person -> Sha256.hex(lot + ":" + person);
+        String start = after.map(rank).orElse("");
         Connection connection = TaskAuthorizationSession.connection();
         Optional<CaseEntity> file =
                 new CaseRepository(connection).findByRoot(task.getExecution().getRootProcessInstanceId());
         TaskAssignment assignment = UserTaskGuard.assignmentOf(task);
-        Set<String> holders = findHolders(task);
-        TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll()).stream()
+        Set<String> holders = findOtherHolders(task);
+        return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll())
+                .stream()
                 .filter(member -> member.groups().contains(assignment.group()))
                 .filter(member -> member.account().hasRole(Actor.Role.CLERK))
-                .filter(member -> !holders.contains(member.personId()))
-                .sorted(Comparator.comparing(member -> Sha256.hex(lot + ":" + member.personId())))
+                .filter(member -> !holders.contains(member.personId()) && !after.equals(Optional.of(member.personId())))
+                .sorted(Comparator.comparing(
+                        member -> rank.apply(member.personId()),
+                        Comparator.comparing((String hash) -> hash.compareTo(start) < 0)
+                                .thenComparing(Comparator.naturalOrder())))
                 .filter(member -> new UserTaskPermissions(task, assignment, member.account()).canClaim())
-                .filter(member -> file.filter(found -> OwnCaseCheck.isOwnCase(connection, found, member.personId()))
+                .map(Member::personId)
+                .filter(person -> file.filter(found -> OwnCaseCheck.isOwnCase(connection, found, person))
                         .isEmpty())
-                .findFirst()
-                .ifPresent(member -> task.setAssignee(member.personId()));
+                .findFirst();
     }
 
     static Optional<String> lotVariableOf(TaskEntity task) {
@@ -59,13 +95,13 @@ final class DrawnTaskListener implements TaskListener {
     }
 
     /** Includes the tasks that this command has created, which no query finds yet. */
-    private static Set<String> findHolders(TaskEntity task) {
+    private static Set<String> findOtherHolders(TaskEntity task) {
         CommandContext command = Context.getCommandContext();
         return Stream.concat(
                         command.getTaskManager().findTasksByProcessInstanceId(task.getProcessInstanceId()).stream(),
                         command.getDbEntityManager().getCachedEntitiesByType(TaskEntity.class).stream())
                 .filter(other -> task.getProcessInstanceId().equals(other.getProcessInstanceId()))
-                .filter(other -> !other.isDeleted())
+                .filter(other -> !other.isDeleted() && !other.getId().equals(task.getId()))
                 .map(TaskEntity::getAssignee)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());

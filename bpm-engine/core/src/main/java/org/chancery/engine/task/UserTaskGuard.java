@@ -34,7 +34,8 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
  *   <li>No one may decide on a case in which they are the applicant or a party, or perform two separated steps.
  *   <li>A supervisor of the group or an administrator may unassign the task or reassign it to an eligible person. This
  *       gives no right to complete it.
- *   <li>A person who was drawn for a task cannot pass it on, or leave it to a substitute.
+ *   <li>A person who was drawn for a task cannot pass it on, or leave it to a substitute. See {@link
+ *       DrawnTaskListener} for what a supervisor can do.
  *   <li>Completion requires an authenticated actor.
  * </ul>
  */
@@ -119,8 +120,11 @@ final class UserTaskGuard implements TaskListener {
         if (!before.isEmpty() && !permissions.isAssignee() && !permissions.canReassign()) {
             throw alreadyClaimed(before);
         }
-        if (!before.isEmpty() && DrawnTaskListener.lotVariableOf(task).isPresent() && !permissions.canReassign()) {
-            throw new NotPermitted("task.drawn", Map.of());
+        if (!before.isEmpty() && DrawnTaskListener.lotVariableOf(task).isPresent()) {
+            CaseLock.acquire(task.getExecution());
+            if (!permissions.canReassign() || !permissions.followsDraw(after)) {
+                throw new NotPermitted("task.drawn", Map.of());
+            }
         }
         Optional<WorkScope> claimedAs = claims
                 ? Optional.of(permissions.requireWorkScope())
@@ -131,6 +135,9 @@ final class UserTaskGuard implements TaskListener {
         }
         if (!after.isEmpty() && !assignment.groups().isEmpty()) {
             requireNotOwnCase(task, actor.personId(), after);
+        }
+        if (DrawnTaskListener.lotVariableOf(task).isPresent()) {
+            DrawnTaskListener.startHoldingPeriod(task);
         }
         claimedAs
                 .or(() -> permissions.findSubstituteWorkScope(before))

@@ -179,8 +179,19 @@ public final class UserTaskPermissions {
                 : Optional.of(new NotPermitted("task.assignee-ineligible", Map.of()));
     }
 
-    /** Checks only separation of duties, which needs no staff record. */
+    /** Returns false if the holder was drawn by lot, and this person may not replace them now. */
+    boolean followsDraw(String personId) {
+        return assignment.assignee().isEmpty()
+                || DrawnTaskListener.lotVariableOf(task).isEmpty()
+                || DrawnTaskListener.findReplacement(task, assignment.assignee().get())
+                        .equals(Optional.of(personId));
+    }
+
+    /** Checks only separation of duties and the draw, which need no staff record. */
     Optional<NotPermitted> validateAssignee(String personId) {
+        if (!followsDraw(personId)) {
+            return Optional.of(new NotPermitted("task.drawn", Map.of()));
+        }
         return isExcluded(personId)
                 ? Optional.of(new NotPermitted("task.assignee-four-eyes", Map.of()))
                 : Optional.empty();

@@ -52,6 +52,9 @@ public final class ProcessMetadataParser implements ProcessParser {
     /** Extension property of a user task, see {@link ProcessMetadata#opensDocuments}. */
     static final String OPENS_DOCUMENTS = "opensDocuments";
 
+    /** Extension property of a user task, see {@link ProcessMetadata#reviewedDocuments}. */
+    static final String REVIEWS_DOCUMENT = "reviewsDocument";
+
     /** Extension property of a party's task, see {@link ProcessMetadata#invitingTasks}. */
     static final String INVITES_PARTY = "invitesParty";
 
@@ -128,6 +131,7 @@ public final class ProcessMetadataParser implements ProcessParser {
         Map<String, Set<String>> taskGroups = new LinkedHashMap<>();
         Map<String, String> taskParties = new LinkedHashMap<>();
         Map<String, Boolean> opensDocuments = new LinkedHashMap<>();
+        Map<String, String> reviewedDocuments = new LinkedHashMap<>();
         Map<String, String> names = new LinkedHashMap<>();
         List<Flow> flows = new ArrayList<>();
         Map<String, Set<String>> workerInputs = new LinkedHashMap<>();
@@ -169,6 +173,8 @@ public final class ProcessMetadataParser implements ProcessParser {
                 PartyRule.of(element).ifPresent(party -> taskParties.put(element.getAttribute("id"), party));
                 BpmnDom.property(element, OPENS_DOCUMENTS)
                         .ifPresent(value -> opensDocuments.put(element.getAttribute("id"), value.equals("true")));
+                BpmnDom.property(element, REVIEWS_DOCUMENT)
+                        .ifPresent(variable -> reviewedDocuments.put(element.getAttribute("id"), variable));
             } else if (BpmnDom.is(element, "startEvent") && element.getParentNode() == process && start.isEmpty()) {
                 start = BpmnDom.formKey(element);
             }
@@ -190,6 +196,7 @@ public final class ProcessMetadataParser implements ProcessParser {
                         .map(task -> task.getAttribute("id"))
                         .collect(Collectors.toUnmodifiableSet()),
                 opensDocuments,
+                reviewedDocuments,
                 names,
                 steps,
                 flows,

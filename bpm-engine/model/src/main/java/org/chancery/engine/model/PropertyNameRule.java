@@ -53,6 +53,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             SeparationRule.DRAWN_BY,
             SeparationRule.CORRECTION_NOTICE,
             ProcessMetadataParser.OPENS_DOCUMENTS,
+            ProcessMetadataParser.REVIEWS_DOCUMENT,
             ProcessMetadataParser.INVITES_PARTY,
             ProcessMetadataParser.ANONYMOUS_TO,
             MessageDeclarationParser.FIELDS,

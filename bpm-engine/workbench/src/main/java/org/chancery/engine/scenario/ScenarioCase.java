@@ -144,6 +144,10 @@ public final class ScenarioCase {
                 .toList();
     }
 
+    boolean isRunning() {
+        return runningInstances().findAny().isPresent();
+    }
+
     /** Returns the ids of the running root and called process instances. */
     private Stream<String> runningInstances() {
         return environment

@@ -186,7 +186,7 @@ public final class ScenarioDriver {
 
     /** @param mustExist whether a key that the step's form lacks is an error; otherwise its value is left out */
     void complete(String actorName, String step, Map<String, Object> values, Predicate<String> mustExist) {
-        Actor actor = actor(actorName);
+        Actor actor = identities.findAssignedUser(currentCase().tasks(), step).orElseGet(() -> actor(actorName));
         UserTaskService tasks = environment.tasks();
         UserTaskService.Task task = tasks.inbox(actor, currentCase().number()).stream()
                 .filter(open -> open.element().equals(step))

@@ -14,6 +14,7 @@ import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.model.ApplicantRule;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.scenario.ScenarioActors;
+import org.operaton.bpm.engine.task.Task;
 
 /**
  * Gives a scenario's applicant and parties the identities that they enter in forms, and a fresh second factor. It never
@@ -67,6 +68,16 @@ final class ScenarioIdentities {
                 .findFirst()
                 .orElse(DEFAULT_COMPANY);
         return new Actor(Principal.companyId(code), Actor.PUBLIC, usual.roles(), Set.of(), usual.secondFactorAt());
+    }
+
+    /** Returns the employee who already holds the step's task, as when the demo has drawn them by lot. */
+    Optional<Actor> findAssignedUser(List<Task> open, String step) {
+        return open.stream()
+                .filter(task -> task.getTaskDefinitionKey().equals(step) && task.getAssignee() != null)
+                .flatMap(task -> findRealUser(accounts().findByPersonId(task.getAssignee())).stream())
+                .map(UserAccount::actor)
+                .filter(user -> !user.hasRole(Actor.Role.APPLICANT))
+                .findFirst();
     }
 
     void verifyApplicant(String identifier) {

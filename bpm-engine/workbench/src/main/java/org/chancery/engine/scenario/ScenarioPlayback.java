@@ -80,6 +80,14 @@ public final class ScenarioPlayback {
                 .orElse(List.of());
     }
 
+    public boolean isCaseOpen() {
+        return interpreter
+                .driver()
+                .findCurrentCase()
+                .filter(current -> current.isRunning())
+                .isPresent();
+    }
+
     /**
      * Plays some of the remaining actions, without their pauses.
      *

@@ -64,7 +64,7 @@ class DemoCaseGenerator {
     private final AccountStore accounts;
     private final DemoProgress progress;
     private final Clock clock;
-    private final Optional<DemoTimeline> timeline;
+    private final Optional<DemoHistory> history;
     private final Thread worker =
             Thread.ofPlatform().daemon().name("demo-cases").unstarted(this::generate);
 
@@ -76,13 +76,13 @@ class DemoCaseGenerator {
             AccountStore accounts,
             DemoProgress progress,
             Clock clock,
-            Optional<DemoTimeline> timeline) {
+            Optional<DemoHistory> history) {
         this.engine = engine;
         this.shards = shards;
         this.accounts = accounts;
         this.progress = progress;
         this.clock = clock;
-        this.timeline = timeline;
+        this.history = history;
     }
 
     @EventListener(ApplicationReadyEvent.class)
@@ -118,10 +118,12 @@ class DemoCaseGenerator {
                     run.service() + "/" + run.scenario(),
                     run.plan(),
                     () -> open(player, run, numberInPack, number % RUNS_PER_FOUNDER_RUN == 1),
-                    repeated && number % RUNS_PER_UNFINISHED_RUN == 0 ? random.nextDouble(0.9) : 1));
+                    repeated && number % RUNS_PER_UNFINISHED_RUN == 0 ? random.nextDouble(0.9) : 1,
+                    Optional.ofNullable(
+                            run.plan().history().ongoing().get(run.scenario().replace(ModelFiles.SCENARIO, "")))));
         }
         if (hasPast()) {
-            new DemoHistory(timeline.orElseThrow(), random).play(planned, progress, this::awaitWritable);
+            history.orElseThrow().play(planned, progress, this::awaitWritable);
         } else {
             for (int i = 0; i < planned.size() && awaitWritable(); i++) {
                 progress.set(i + 1, planned.size());
@@ -135,7 +137,7 @@ class DemoCaseGenerator {
     }
 
     private boolean hasPast() {
-        return timeline.filter(found -> found.clock().isInThePast()).isPresent();
+        return history.filter(found -> found.timeline().clock().isInThePast()).isPresent();
     }
 
     /** Other cases do not count, because the demo's data makes monitors open some at once. */

@@ -16,7 +16,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Gives a node a {@link DemoClock} if it was started with {@code chancery demo office}, now or earlier. */
 @Conditional(DemoClockConfiguration.HasDemoClock.class)
-@Import(DemoTimeline.class)
+@Import({DemoTimeline.class, DemoHistory.class})
 class DemoClockConfiguration {
 
     private static final int BAR_WIDTH = 20;

@@ -21,11 +21,13 @@ final class DemoClockControl extends Div {
     /** Keeps a mistyped year from ending every case. */
     private static final Duration MAX_JUMP = Duration.ofDays(120);
 
+    private final transient DemoHistory history;
     private final transient DemoTimeline timeline;
     private final FeedbackArea feedback = new FeedbackArea();
 
-    DemoClockControl(DemoTimeline timeline) {
-        this.timeline = timeline;
+    DemoClockControl(DemoHistory history) {
+        this.history = history;
+        this.timeline = history.timeline();
         addClassName("demo-clock");
         LocalDateTime now = LocalDateTime.ofInstant(timeline.clock().instant(), timeline.zone());
         LabelledField target = LabelledField.textInput("demo-clock-target", getTranslation("demo.clock.target"), "");
@@ -72,7 +74,7 @@ final class DemoClockControl extends Div {
             showProblem();
             return;
         }
-        timeline.advanceTo(timeline.clock().instant().plus(time));
+        history.advanceTo(timeline.clock().instant().plus(time));
         UI.getCurrent().getPage().reload();
     }
 

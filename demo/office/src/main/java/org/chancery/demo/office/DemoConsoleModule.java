@@ -19,14 +19,13 @@ import org.springframework.core.annotation.Order;
 
 /** Adds the persona switch, the clock, and the progress of the example cases, to the header, and shows the tour. */
 @Order(0) // its controls come before those of the features
-record DemoConsoleModule(
-        Engine engine, DemoProgress progress, Optional<DemoTimeline> timeline, UiChangeBroadcaster live)
+record DemoConsoleModule(Engine engine, DemoProgress progress, Optional<DemoHistory> history, UiChangeBroadcaster live)
         implements ConsoleModule {
 
     @Override
     public List<Component> headerItems(Actor user) {
         List<Component> items = new ArrayList<>(List.of(personaSwitch()));
-        timeline.map(DemoClockControl::new).ifPresent(items::add);
+        history.map(DemoClockControl::new).ifPresent(items::add);
         if (progress.percent() < 100) {
             items.add(progressChip());
         }

@@ -27,12 +27,14 @@ record DemoPlan(
     /**
      * @param scenarios replaces the plan's own counts, unless it is empty
      * @param waitingHours the median of the working hours that a task waits, by its id
+     * @param ongoing how many days ago one run of a scenario began. It goes on when the user moves the clock.
      */
-    record History(Map<String, Integer> scenarios, Map<String, Double> waitingHours) {
+    record History(Map<String, Integer> scenarios, Map<String, Double> waitingHours, Map<String, Integer> ongoing) {
 
         History {
             scenarios = Objects.requireNonNullElse(scenarios, Map.of());
             waitingHours = Objects.requireNonNullElse(waitingHours, Map.of());
+            ongoing = Objects.requireNonNullElse(ongoing, Map.of());
         }
     }
 
@@ -41,7 +43,7 @@ record DemoPlan(
 
     DemoPlan {
         variants = variants == null ? new LinkedHashMap<>() : variants;
-        history = Objects.requireNonNullElse(history, new History(Map.of(), Map.of()));
+        history = Objects.requireNonNullElse(history, new History(Map.of(), Map.of(), Map.of()));
         tryIt = Objects.requireNonNullElse(tryIt, List.of());
     }
 

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.model.TemplateDescriptor;
 import org.chancery.engine.api.model.TemplateDescriptor.Property;
@@ -22,24 +24,31 @@ import org.chancery.ledger.Sha256;
  * <p>The hash is not salted and survives erasure. Whoever can guess the document can confirm the guess with it.
  *
  * @param fileNameIn the variable for the file name, which is encrypted for the same people as the document
+ * @param documentIn the variable for the document's id, by which a task can review it
  * @param attachedBy {@code applicant} or an organisation's code; empty for anyone's document
  */
-record HashDocumentTask(String hashIn, Optional<String> fileNameIn, Optional<String> attachedBy)
+record HashDocumentTask(
+        String hashIn, Optional<String> fileNameIn, Optional<String> documentIn, Optional<String> attachedBy)
         implements TemplateTask {
 
     private static final Property HASH_IN = Property.required("hashIn", TemplateProperties.VARIABLE);
     private static final Property FILE_NAME_IN = Property.optional("fileNameIn", TemplateProperties.VARIABLE);
+    private static final Property DOCUMENT_IN = Property.optional("documentIn", TemplateProperties.VARIABLE);
     private static final Property ATTACHED_BY = Property.optional("attachedBy", TemplateProperties.CODE);
 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "hashDocument",
             TemplateDescriptor.Shape.SERVICE_TASK,
-            List.of(HASH_IN, FILE_NAME_IN, ATTACHED_BY),
+            List.of(HASH_IN, FILE_NAME_IN, DOCUMENT_IN, ATTACHED_BY),
             task -> {
                 String hashIn = task.getTarget(HASH_IN);
                 Optional<String> fileNameIn = task.find(FILE_NAME_IN).map(name -> task.getTarget(FILE_NAME_IN));
                 task.require(FILE_NAME_IN, !fileNameIn.equals(Optional.of(hashIn)));
-                return new HashDocumentTask(hashIn, fileNameIn, task.find(ATTACHED_BY));
+                Optional<String> documentIn = task.find(DOCUMENT_IN).map(_ -> task.getTarget(DOCUMENT_IN));
+                task.require(
+                        DOCUMENT_IN,
+                        documentIn.stream().noneMatch(name -> name.equals(hashIn) || documentIn.equals(fileNameIn)));
+                return new HashDocumentTask(hashIn, fileNameIn, documentIn, task.find(ATTACHED_BY));
             });
 
     @Override
@@ -49,13 +58,15 @@ record HashDocumentTask(String hashIn, Optional<String> fileNameIn, Optional<Str
                 .orElseThrow(
                         () -> context.error("missing", new EngineException.NotPermitted("document.missing", Map.of())));
         context.setVariable(hashIn, Sha256.hex(document.content()));
+        documentIn.ifPresent(variable -> context.setVariable(variable, document.id()));
         fileNameIn.ifPresent(variable -> context.setPersonalVariable(
                 variable, new PersonalValue(document.name(), document.subjects(), Set.of())));
     }
 
     @Override
     public Map<String, StaticType> outputs() {
-        return Map.of(hashIn, StaticType.STRING);
+        return Stream.concat(Stream.of(hashIn), documentIn.stream())
+                .collect(Collectors.toMap(name -> name, _ -> StaticType.STRING));
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param formParties the party's name by the key of each of its forms
  * @param invitingTasks the ids of the tasks whose party can be invited only while one of them is open
  * @param opensDocuments by user task id, whether the task grants access to the applicant's documents, if declared
+ * @param reviewedDocuments by user task id, the variable with the id of the one document that the task opens
  * @param names the element names by id
  * @param steps the flow nodes by id, in file order
  * @param flows the sequence flows
@@ -59,6 +60,7 @@ public record ProcessMetadata(
         Map<String, String> formParties,
         Set<String> invitingTasks,
         Map<String, Boolean> opensDocuments,
+        Map<String, String> reviewedDocuments,
         Map<String, String> names,
         Map<String, ModelStep> steps,
         List<Flow> flows,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public interface ServiceTaskContext extends ServiceTaskHandler.Context {
 
     /** @param subjects the ids of the people whose keys encrypt the document */
-    record Attachment(String name, Set<String> subjects, byte[] content) {}
+    record Attachment(String id, String name, Set<String> subjects, byte[] content) {}
 
     /** Returns the context that the engine has passed to a task. */
     static ServiceTaskContext of(ServiceTaskHandler.Context context) {

@@ -13,6 +13,7 @@ enum MoneyOperation {
     UNFREEZE("unfreezeAccount"),
     BALANCE("readBalance"),
     COLLECT("collectPayment"),
+    PAYER("readPayer"),
     PAY("sendPayment"),
     REFUND("refundPayment");
 
@@ -31,7 +32,7 @@ enum MoneyOperation {
         return switch (this) {
             case SETTLE, VOID -> Set.of(RESERVE);
             case REVERSE -> Set.of(TRANSFER, RESERVE);
-            case REFUND -> Set.of(COLLECT);
+            case PAYER, REFUND -> Set.of(COLLECT);
             default -> Set.of();
         };
     }

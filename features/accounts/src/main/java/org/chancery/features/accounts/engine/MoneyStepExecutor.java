@@ -31,7 +31,7 @@ import org.chancery.features.accounts.engine.StepRepository.Step;
 import org.chancery.features.registers.engine.RegisterReader;
 
 /**
- * Runs one {@link MoneyTask} in its case's transaction. Except for reading a balance, it records exactly one event. A
+ * Runs one {@link MoneyTask} in its case's transaction. Unless it only reads, it records exactly one event. A
  * refusal {@code money.CODE} or {@code money.CODE-DETAIL} becomes the BPMN error {@code CODE}.
  */
 final class MoneyStepExecutor {
@@ -65,6 +65,7 @@ final class MoneyStepExecutor {
                 case UNFREEZE -> setFrozen(false);
                 case BALANCE -> readBalance();
                 case COLLECT -> collect();
+                case PAYER -> readPayer();
                 case PAY -> pay();
                 case REFUND -> refund(earlier(StepRepository.State.RECEIVED));
             }
@@ -209,6 +210,17 @@ final class MoneyStepExecutor {
         Map<String, Object> members = keeper.toPublic(movement, false);
         members.put("payment", reference);
         finish(keeper, "payment-requested", members);
+    }
+
+    /** The name is null unless the payment has arrived, and the bank has named one account as its payer. */
+    private void readPayer() {
+        String stored = steps.lock(name).map(Step::payer).orElse("");
+        context.setPersonalVariable(
+                task.find(MoneyTask.PAYER_NAME_IN).orElseThrow(),
+                StoredParty.decrypt(context.keys(), stored)
+                        .map(payer -> new PersonalValue(payer.party().name(), StoredParty.subjectsOf(stored), Set.of()))
+                        .orElseGet(() -> new PersonalValue(
+                                null, context.readPersonal("applicant").subjects(), Set.of())));
     }
 
     private void pay() {

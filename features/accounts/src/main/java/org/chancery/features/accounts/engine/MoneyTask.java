@@ -49,6 +49,7 @@ record MoneyTask(MoneyOperation operation, Map<Property, String> properties) imp
             Property.optional("refundToPayer", "true|false").withChoices("yesOrNo");
     static final Property FLAGGED_IN = Property.optional("flaggedIn", TemplateProperties.VARIABLE);
     static final Property BALANCE_IN = Property.required("balanceIn", TemplateProperties.VARIABLE);
+    static final Property PAYER_NAME_IN = Property.required("payerNameIn", TemplateProperties.VARIABLE);
 
     static final List<TaskTemplate> TEMPLATES = List.of(
             template(
@@ -70,6 +71,7 @@ record MoneyTask(MoneyOperation operation, Map<Property, String> properties) imp
             template(MoneyOperation.UNFREEZE, BOOK, ACCOUNT),
             template(MoneyOperation.BALANCE, BOOK, ACCOUNT, BALANCE_IN),
             template(MoneyOperation.COLLECT, BOOK, TO, AMOUNT, CURRENCY, PURPOSE, PAYER),
+            template(MoneyOperation.PAYER, EARLIER_STEP, PAYER_NAME_IN),
             template(
                     MoneyOperation.PAY,
                     BOOK,
@@ -108,7 +110,8 @@ record MoneyTask(MoneyOperation operation, Map<Property, String> properties) imp
                                 .filter(property -> task.find(property).isPresent())
                                 .collect(Collectors.toUnmodifiableMap(
                                         property -> property,
-                                        property -> property == FLAGGED_IN || property == BALANCE_IN
+                                        property -> Set.of(FLAGGED_IN, BALANCE_IN, PAYER_NAME_IN)
+                                                        .contains(property)
                                                 ? task.getTarget(property)
                                                 : task.get(property)))),
                 operation == MoneyOperation.COLLECT);
@@ -184,6 +187,11 @@ record MoneyTask(MoneyOperation operation, Map<Property, String> properties) imp
     }
 
     @Override
+    public Set<String> personalOutputs() {
+        return values(PAYER_NAME_IN).collect(Collectors.toSet());
+    }
+
+    @Override
     public boolean paysOut() {
         return operation == MoneyOperation.PAY;
     }
@@ -205,7 +213,7 @@ record MoneyTask(MoneyOperation operation, Map<Property, String> properties) imp
 
     @Override
     public boolean hasLastingEffect() {
-        return !Set.of(MoneyOperation.RESERVE, MoneyOperation.VOID, MoneyOperation.BALANCE)
+        return !Set.of(MoneyOperation.RESERVE, MoneyOperation.VOID, MoneyOperation.BALANCE, MoneyOperation.PAYER)
                 .contains(operation);
     }
 }

@@ -24,6 +24,7 @@ import org.jsoup.nodes.Element;
 record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate today) {
 
     private static final int PAGE_SIZE = 20;
+    private static final int MAX_FACT_LENGTH = 300;
 
     /** The parameter {@code page} counts from 1. */
     void writeList(String query, NoticeIndex.Results found) {
@@ -114,9 +115,9 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
         page.add(paragraph(anchor(entryUrl(key, ""), page.t("public-notices.proof"))));
     }
 
-    /** A text of several lines is too long for the list of facts. */
+    /** A text of several lines or sentences is too long for the list of facts. */
     private static boolean isLongText(String value) {
-        return value.strip().contains("\n");
+        return value.strip().contains("\n") || value.length() > MAX_FACT_LENGTH;
     }
 
     private Element longText(String field, Entry entry) {
