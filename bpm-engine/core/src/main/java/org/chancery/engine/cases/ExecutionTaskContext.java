@@ -264,6 +264,11 @@ public final class ExecutionTaskContext implements ServiceTaskContext {
         return CaseStaffReader.read((ExecutionEntity) execution, groups);
     }
 
+    /** Returns whether an operator has moved, edited or migrated the case, other than to an equivalent version. */
+    public boolean wasChangedManually() {
+        return CaseStaffReader.wasChanged((ExecutionEntity) execution);
+    }
+
     @Override
     public CaseEventRecorder transitions() {
         return new CaseEventRecorder(connection, ((ExecutionEntity) execution).getRootProcessInstanceId());

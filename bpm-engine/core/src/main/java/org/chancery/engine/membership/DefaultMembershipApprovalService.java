@@ -16,6 +16,7 @@ import org.chancery.engine.api.node.ClusterNodeService.ChangeRequest;
 import org.chancery.engine.api.node.ClusterNodeService.State;
 import org.chancery.engine.api.node.ClusterNodeService.Step;
 import org.chancery.engine.api.node.ClusterNodeService.Version;
+import org.chancery.engine.resolution.ResolutionRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -102,6 +103,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
         rejectIfPresent(membership.validate(change));
         rejectIfPresent(change.upgrade().flatMap(upgrader::validate));
         return transactions.runAs(actor, connection -> {
+            ResolutionRepository.describe(change).ifPresent(new ResolutionRepository(connection)::require);
             String number = new MembershipChangeRepository(connection)
                     .propose(change, step(actor, approval.member()), approval);
             CaseEventRecorder.annotate(
@@ -146,6 +148,7 @@ public final class DefaultMembershipApprovalService implements MembershipApprova
             APPROVAL.requireSecondPerson(actor, proposal.step().by());
             rejectIfPresent(membership.validate(proposal.change(), proposal.approval(), approval));
             rejectIfPresent(proposal.change().upgrade().flatMap(upgrader::validate)); // no row is locked yet
+            ResolutionRepository.describe(proposal.change()).ifPresent(new ResolutionRepository(connection)::use);
             decide(repository, proposal, true, step(actor, approval.member()));
             Map<String, Object> members = membership.transitionFields(proposal.change(), proposal.approval(), approval);
             if (members.get("generation") instanceof String generation) {

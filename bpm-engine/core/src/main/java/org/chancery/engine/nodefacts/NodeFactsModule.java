@@ -20,8 +20,8 @@ import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.engine.task.DrawLotTask;
 
 /**
- * Provides {@code ${drawLot}}, {@code ${readGroups}}, {@code ${readNode}} and the scenario sentence that sets a sandbox's
- * node facts.
+ * Provides {@code ${adoptResolution}}, {@code ${drawLot}}, {@code ${readGroups}}, {@code ${readNode}} and the scenario
+ * sentence that sets a sandbox's node facts.
  */
 public final class NodeFactsModule implements ServiceExtension, TemplateExtension, ScenarioExtension {
 
@@ -43,7 +43,8 @@ public final class NodeFactsModule implements ServiceExtension, TemplateExtensio
 
     @Override
     public List<TaskTemplate> taskTemplates() {
-        return List.of(DrawLotTask.TEMPLATE, ReadGroupsTask.TEMPLATE, ReadNodeTask.TEMPLATE);
+        return List.of(
+                AdoptResolutionTask.TEMPLATE, DrawLotTask.TEMPLATE, ReadGroupsTask.TEMPLATE, ReadNodeTask.TEMPLATE);
     }
 
     @Override

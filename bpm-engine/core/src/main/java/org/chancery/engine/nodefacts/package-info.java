@@ -1,2 +1,2 @@
-/** Lets processes read the state of the node that runs them: members, witnesses, key ages and load. */
+/** Lets processes read the state of the node that runs them, and allow changes to its cluster. */
 package org.chancery.engine.nodefacts;

@@ -12,6 +12,7 @@ import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.bundle.KeyValueStore;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.keyvalue.KeyValueRepository;
+import org.chancery.engine.resolution.ResolutionRepository;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -53,6 +54,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
     private static boolean register(Connection connection, String name, List<String> codes, BusinessTransition added) {
         boolean first = isNew(connection, name, codes);
         if (first) {
+            new ResolutionRepository(connection).use(ResolutionRepository.describeShard(codes));
             new KeyValueRepository(connection).putIfAbsent(LEDGERS, name, "added");
             JurisdictionMap.assign(connection, name, codes);
             CaseEventRecorder.annotate(connection, added);
@@ -74,6 +76,7 @@ public final class DefaultShardCoordinator implements ShardCoordinator {
             throw invalidName("shards.name-taken");
         }
         current.requireUnassigned(codes);
+        new ResolutionRepository(connection).require(ResolutionRepository.describeShard(codes));
         return true;
     }
 

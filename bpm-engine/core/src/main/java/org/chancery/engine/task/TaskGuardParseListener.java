@@ -2,6 +2,7 @@ package org.chancery.engine.task;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +11,7 @@ import org.chancery.engine.model.PartyRule;
 import org.chancery.engine.model.SeparationRule;
 import org.chancery.engine.model.graph.BpmnDom;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
+import org.operaton.bpm.engine.delegate.Expression;
 import org.operaton.bpm.engine.delegate.TaskListener;
 import org.operaton.bpm.engine.impl.bpmn.behavior.ExternalTaskActivityBehavior;
 import org.operaton.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
@@ -39,6 +41,12 @@ public final class TaskGuardParseListener extends AbstractBpmnParseListener {
         }
         if (!propertyValues(element, SeparationRule.DRAWN_BY).isEmpty()) {
             task.addBuiltInTaskListener(TaskListener.EVENTNAME_CREATE, new DrawnTaskListener());
+        }
+        for (String variable : propertyValues(element, SeparationRule.SUBGROUP_FROM)) {
+            List<Expression> groups = List.copyOf(task.getCandidateGroupIdExpressions());
+            task.getCandidateGroupIdExpressions().clear();
+            groups.forEach(group ->
+                    task.addCandidateGroupIdExpression(new SubgroupExpression(group.getExpressionText(), variable)));
         }
     }
 

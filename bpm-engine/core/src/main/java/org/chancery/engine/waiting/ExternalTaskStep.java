@@ -3,6 +3,7 @@ package org.chancery.engine.waiting;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,13 @@ public record ExternalTaskStep(String executionId, String caseNumber, String roo
                 row.getString(2),
                 row.getString(3),
                 row.getInt(4) == SuspensionState.SUSPENDED.getStateCode() || row.getInt(5) == 0);
+    }
+
+    @Override
+    public Optional<Instant> findDeadline() {
+        return Context.getCommandContext().getJobManager().findTimersByExecutionId(executionId).stream()
+                .map(timer -> timer.getDuedate().toInstant())
+                .min(Instant::compareTo);
     }
 
     @Override

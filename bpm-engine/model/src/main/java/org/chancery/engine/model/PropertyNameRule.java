@@ -51,6 +51,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             StandardActionsRule.PROPERTY,
             SeparationRule.SEPARATE_FROM,
             SeparationRule.DRAWN_BY,
+            SeparationRule.SUBGROUP_FROM,
             SeparationRule.CORRECTION_NOTICE,
             ProcessMetadataParser.OPENS_DOCUMENTS,
             ProcessMetadataParser.INVITES_PARTY,

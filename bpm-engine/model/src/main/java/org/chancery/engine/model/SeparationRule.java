@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.model.graph.BpmnDom;
+import org.chancery.engine.spi.template.TemplateProperties;
 import org.w3c.dom.Element;
 
 /**
@@ -25,6 +26,9 @@ public final class SeparationRule implements ModelRule {
 
     /** Names the variable with the lot by which a task's assignee is drawn from its group. */
     public static final String DRAWN_BY = "drawnBy";
+
+    /** Names the variable with the code of the part of its group that gets a task. */
+    public static final String SUBGROUP_FROM = "subgroupFrom";
 
     /** Extension property of the task that issues a correction notice: the ids of the applicant's response tasks. */
     public static final String CORRECTION_NOTICE = "defectsNotice";
@@ -53,6 +57,13 @@ public final class SeparationRule implements ModelRule {
                 isValid(process, property, SeparationRule::isTask, SeparationRule::isApplicantTask)
                         ? ""
                         : "model.correction-notice";
+            case SUBGROUP_FROM ->
+                value.matches(TemplateProperties.VARIABLE)
+                                && find(process, BpmnDom.ownerId(property))
+                                        .filter(task -> BpmnDom.is(task, "userTask") && isStaffTask(task))
+                                        .isPresent()
+                        ? ""
+                        : "model.subgroup-from";
             default -> "";
         };
         return code.isEmpty() ? Stream.empty() : Stream.of(finding(file, property, code, Map.of("value", value)));

@@ -1,6 +1,7 @@
 package org.chancery.engine.spi.cases;
 
 import java.sql.Connection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,9 @@ public interface WaitingStep {
 
     /** Returns whether its case is suspended, or it has an incident. */
     boolean blocked();
+
+    /** Returns when the first timer on the step itself fires. */
+    Optional<Instant> findDeadline();
 
     /**
      * Completes the step, and runs the case to its next wait states.
