@@ -57,12 +57,13 @@ class CouncilVoteBrowserIT {
         page.locator(".task-name").click();
         BrowserRetry.until(page, page.locator("[data-key=claim]")::click, page.locator(".form-panel input"));
         assertThat(page.locator(".task-summary").innerText())
-                .contains(callersDecision)
+                .contains(callersDecision, "add voter-4 abab")
                 .doesNotContain("admit-member", "obstacle");
         assertThat(page.locator(".form-panel input:checked")).hasCount(0);
         screens.screenshot(page, "council-vote-" + language);
 
         page.locator("input[id*=c-choice]").first().check();
         BrowserRetry.until(page, page.locator(".form-panel > .primary")::click, page.locator(".notice-done"));
+        assertThat(page.locator(".task-name")).hasCount(0);
     }
 }

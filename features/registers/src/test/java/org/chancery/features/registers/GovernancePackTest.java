@@ -16,11 +16,16 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.OrganisationService;
 import org.chancery.engine.api.account.OrganisationService.SubstitutionTerms;
+import org.chancery.engine.api.admin.ProcessAdminService;
+import org.chancery.engine.api.admin.ProcessAdminService.Modification;
+import org.chancery.engine.api.admin.ProcessAdminService.Reason;
 import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.api.task.UserTaskService;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestEngines;
+import org.chancery.engine.shard.ShardCoordinator;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.chancery.features.registers.engine.RegisterSentences;
 import org.chancery.processes.ShippedPacks;
@@ -51,17 +56,50 @@ class GovernancePackTest {
 
         loadDemoRoster();
         String number = propose("land");
-        complete(FIRST, number, VOTE);
         String nextVote = task(SECOND, number).id();
+        assertThat(engine.tasks().inbox(ScenarioActors.named("council+council-land"), number))
+                .isEmpty();
+        assertThatThrownBy(() -> engine.tasks().complete(FIRST, nextVote, VOTE)).isInstanceOf(EngineException.class);
+        complete(FIRST, number, VOTE);
+        assertThat(engine.tasks().inbox(FIRST, number)).isEmpty();
+        assertThat(engine.tasks().inbox(ScenarioActors.named("council+council-office#2"), number))
+                .isEmpty();
         assertThat(engine.tasks().open(SECOND, nextVote).values().get("choice"))
                 .as("preselected vote")
                 .isNull();
-        assertRefused("task.four-eyes", () -> engine.tasks().complete(FIRST, nextVote, VOTE));
+        Actor withTwoSeats =
+                new Actor(FIRST.personId(), "council", FIRST.roles(), Set.of("council-office", "council-tax"));
+        assertRefused("task.four-eyes", () -> engine.tasks().complete(withTwoSeats, nextVote, VOTE));
         assertRefused("case.withdrawal-has-effect", () -> engine.cases().withdraw(proposer, number));
         complete(SECOND, number, VOTE);
 
         complete(OPERATIONS, number, Map.of());
         assertThat(task(OPERATIONS, number).element()).isEqualTo("connect");
+
+        assertOnlyAnUntouchedVoteChangesTheRule();
+    }
+
+    private void assertOnlyAnUntouchedVoteChangesTheRule() {
+        ShardCoordinator shards = engine.service(ShardCoordinator.class);
+        String start =
+                carry(propose(Map.of("contactName", "马示例", "motion", "start-governance", "justification", "章程")));
+        assertThat(engine.tasks().inbox(OPERATIONS, start)).isEmpty();
+        assertRefused("nodes.no-resolution", () -> shards.addShard(TestActors.ADMIN, "east", Set.of("31")));
+
+        Map<String, Object> end = Map.of("contactName", "马示例", "motion", "end-governance", "justification", "解散");
+        String edited = propose(end);
+        ProcessAdminService admin = engine.service(ProcessAdminService.class);
+        List<String> tokens = admin.executionState(TestActors.ADMIN, edited).tokens();
+        admin.modify(
+                TestActors.ADMIN, edited, new Modification(tokens, tokens, List.of("holdVote")), Reason.FAULT_MENDED);
+        assertThat(task(SECRETARY, carry(edited)).element()).isEqualTo("explain");
+        assertRefused("nodes.no-resolution", () -> shards.addShard(TestActors.ADMIN, "east", Set.of("31")));
+    }
+
+    private String carry(String number) {
+        complete(FIRST, number, VOTE);
+        complete(SECOND, number, VOTE);
+        return number;
     }
 
     @Test
@@ -115,12 +153,12 @@ class GovernancePackTest {
     }
 
     private String propose(String organisation) {
+        return propose(motion(organisation));
+    }
+
+    private String propose(Map<String, Object> motion) {
         String number = engine.cases()
-                .start(
-                        proposer,
-                        "chain-governance",
-                        motion(organisation),
-                        UUID.randomUUID().toString());
+                .start(proposer, "chain-governance", motion, UUID.randomUUID().toString());
         complete(SECRETARY, number, Map.of("examination", "accept"));
         return number;
     }
