@@ -28,6 +28,7 @@ import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.spi.scenario.ScenarioActors;
 import org.chancery.features.registers.CsvLoader;
 import org.chancery.features.registers.RegisterLoadService;
+import org.chancery.features.registers.engine.RegisterSentences;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Election;
 import org.chancery.features.voting.engine.ElectionSimulator;
@@ -45,6 +46,7 @@ public final class VotingNode {
 
     private static final String OK = "ok";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final String COMMUNITY = "SQ-01";
     private static final Actor CLERK = ScenarioActors.named("civil");
     private static final int ACCOUNTS_PER_COMMAND = 100;
 
@@ -111,9 +113,11 @@ public final class VotingNode {
     private void enrol(int voters) throws IOException, InterruptedException {
         Timing.await(
                 "the service", TIMEOUT, 100, () -> !engine.models().services().isEmpty());
+        RegisterSentences.load(
+                engine, "communities", Map.of("community", COMMUNITY, "communityName", "Bench", "committee", "Bench"));
         byte[] roll = IntStream.range(0, voters)
-                .mapToObj(voter -> SyntheticCitizenIds.of(voter) + ",选民示例")
-                .collect(Collectors.joining("\n", "citizenId,voterName\n", ""))
+                .mapToObj(voter -> SyntheticCitizenIds.of(voter) + ",选民示例," + COMMUNITY)
+                .collect(Collectors.joining("\n", "citizenId,voterName,voterCommunity\n", ""))
                 .getBytes(StandardCharsets.UTF_8);
         String load = new CsvLoader(engine, CLERK, "voters", false, rows -> {})
                 .addPart(Optional.empty(), "voters.csv", () -> new ByteArrayInputStream(roll), true)
@@ -134,7 +138,7 @@ public final class VotingNode {
     private void begin() throws IOException, InterruptedException {
         engine.cases()
                 .start(
-                        ScenarioActors.APPLICANT,
+                        new Actor("p-organiser", "civil", Set.of(Actor.Role.APPLICANT), Set.of()),
                         "e-voting",
                         Map.of(
                                 "contactName",
@@ -144,7 +148,13 @@ public final class VotingNode {
                                 "question",
                                 "Build it?",
                                 "votingPeriod",
-                                "P1D"),
+                                "P1D",
+                                "community",
+                                COMMUNITY,
+                                "explanation",
+                                "A park",
+                                "pollingPlace",
+                                "The hall"),
                         "bench");
         complete(CLERK, Map.of("examination", "accept"));
         Timing.await("the roll", TIMEOUT, 100, () -> election().round().isPresent());
@@ -161,7 +171,7 @@ public final class VotingNode {
         complete(CLERK, Map.of("paperYes", opened, "paperNo", 0, "paperBlank", 0));
         complete(ScenarioActors.named("audit"), Map.of("countCheck", "right"));
         Timing.await("the tally", TIMEOUT, 100, () -> election().phase() == ElectionService.Phase.DECRYPTING);
-        IntStream.of(1, 3, 5, 7, 9).forEach(seat -> simulator().submit(seat, ElectionService.Round.DECRYPTION));
+        IntStream.of(1, 3).forEach(seat -> simulator().submit(seat, ElectionService.Round.DECRYPTION));
         Timing.await("the result", TIMEOUT, 100, () -> election().phase() == ElectionService.Phase.DECIDED);
     }
 

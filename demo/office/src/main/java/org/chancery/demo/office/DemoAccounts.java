@@ -43,6 +43,10 @@ public final class DemoAccounts {
     public static final List<DemoUser> ALL = List.of(
             new DemoUser("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
             new DemoUser("buyer", "何雨桐", "He Yutong", "public", Role.APPLICANT, Set.of()),
+            new DemoUser("resident", "周晓兰", "Zhou Xiaolan", "public", Role.APPLICANT, Set.of()),
+            new DemoUser("resident2", "吴建平", "Wu Jianping", "public", Role.APPLICANT, Set.of()),
+            new DemoUser("resident3", "徐文博", "Xu Wenbo", "public", Role.APPLICANT, Set.of()),
+            new DemoUser("resident4", "孙雅琴", "Sun Yaqin", "public", Role.APPLICANT, Set.of()),
             new DemoUser("official", "孟凡", "Meng Fan", "office", Role.APPLICANT, Set.of()),
             new DemoUser("bailiff", "武毅", "Wu Yi", "court", Role.APPLICANT, Set.of()),
             clerk("registrar", "王敏", "Wang Min", "amr"),
@@ -107,8 +111,19 @@ public final class DemoAccounts {
             new DemoUser("admin2", "唐悦", "Tang Yue", "office", Role.ADMINISTRATOR, Set.of()));
 
     /** The identity numbers with which the citizens are verified. */
-    private static final Map<String, String> IDENTIFIERS =
-            Map.of("founder", "650102199003074516", "buyer", "650102199208154026");
+    private static final Map<String, String> IDENTIFIERS = Map.of(
+            "founder",
+            "650102199003074516",
+            "buyer",
+            "650102199208154026",
+            "resident",
+            "65010219900307708X",
+            "resident2",
+            "650102199003077098",
+            "resident3",
+            "650102199003077100",
+            "resident4",
+            "650102199003077119");
 
     /** Reserved by RFC 2606, so that no mail reaches a real person. */
     private static final String MAIL_DOMAIN = "@example.org";

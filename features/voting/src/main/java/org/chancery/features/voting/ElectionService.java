@@ -7,7 +7,9 @@ import static org.chancery.engine.api.Permission.Check.SELF;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -80,6 +82,14 @@ public interface ElectionService {
 
     @Permission(PUBLIC)
     Optional<Election> findByCase(String caseNumber);
+
+    /** Returns the elections that have the user on their roll, from the start of voting until a month after its end. */
+    @Permission(SELF)
+    List<Election> listForVoter(Actor voter);
+
+    /** Returns the rounds that wait for the user. After the first round, a seat's turns go to whoever did that one. */
+    @Permission(SELF)
+    List<Turn> listTurns(Actor trustee);
 
     /** Returns empty unless voting has begun. A cancelled election has no board. */
     @Permission(PUBLIC)
@@ -171,7 +181,9 @@ public interface ElectionService {
     /**
      * What the case has fixed.
      *
+     * @param details what else voters should know, such as where to vote on paper; may be empty
      * @param roll the name of a personal register
+     * @param rollValues by field, the values that an entry must have to be on this election's roll
      * @param trustees the group that holds each seat
      * @param threshold how many of them it takes to decrypt
      * @param minimumBallots see {@link TallyRules}. A lower value, such as the missing one of 1.0.0, is raised to the
@@ -182,30 +194,47 @@ public interface ElectionService {
             String name,
             String question,
             List<String> options,
+            String details,
             String roll,
+            Map<String, String> rollValues,
             String pollingGroup,
             String checkingGroup,
             List<String> trustees,
             int threshold,
             int minimumBallots,
-            Optional<FixedRoll> fixedRoll) {
+            Optional<FixedRoll> fixedRoll,
+            Reporting reporting) {
 
         public Terms {
+            details = Objects.requireNonNullElse(details, "");
+            rollValues = Objects.requireNonNullElse(rollValues, Map.of());
             minimumBallots = Math.max(minimumBallots, TallyRules.LOWEST_MINIMUM);
+            reporting = Objects.requireNonNullElse(reporting, Reporting.NONE);
         }
 
         public Terms with(FixedRoll fixed) {
+            return with(Optional.of(fixed), reporting);
+        }
+
+        public Terms with(Reporting changed) {
+            return with(fixedRoll, changed);
+        }
+
+        private Terms with(Optional<FixedRoll> fixed, Reporting changed) {
             return new Terms(
                     name,
                     question,
                     options,
+                    details,
                     roll,
+                    rollValues,
                     pollingGroup,
                     checkingGroup,
                     trustees,
                     threshold,
                     minimumBallots,
-                    Optional.of(fixed));
+                    fixed,
+                    changed);
         }
 
         /** Returns what each trustee signs in the first round. */
@@ -222,6 +251,28 @@ public interface ElectionService {
             return user.groups().contains(checkingGroup) && !isPollingClerk(user);
         }
     }
+
+    /**
+     * What the case fixes after voting has ended. The trustees do not sign it.
+     *
+     * @param keepsFewUnopened whether there is a result even if too few online ballots count to be decrypted
+     * @param announcement what the counts mean, such as "Adopted", by language tag; empty until the case has said so
+     */
+    record Reporting(boolean keepsFewUnopened, Map<String, String> announcement) {
+
+        public static final Reporting NONE = new Reporting(false, Map.of());
+
+        public Optional<String> findAnnouncement(Locale locale) {
+            return Optional.ofNullable(announcement.get(locale.getLanguage().equals("zh") ? "zh-CN" : "en"));
+        }
+    }
+
+    /**
+     * A round that waits for a trustee.
+     *
+     * @param due when the case stops waiting
+     */
+    record Turn(Election election, int seat, Round round, Optional<Instant> due) {}
 
     /**
      * The roll as it was before the key ceremony. Later changes to the register have no effect.
@@ -283,10 +334,14 @@ public interface ElectionService {
     /**
      * The counts of blank votes and then of each option.
      *
-     * @param trustees the seats that decrypted the online ballots
-     * @param unopened the paper ballots that were too few to be counted in secret
+     * @param trustees the seats that decrypted the online ballots; none if those were too few
+     * @param unopened the ballots of either kind that were too few to be counted in secret
      */
     record Outcome(List<Integer> online, List<Integer> paper, List<Integer> trustees, int unopened) {
+
+        public boolean isDecrypted() {
+            return !trustees.isEmpty();
+        }
 
         public List<Integer> totals() {
             return IntStream.range(0, online.size())

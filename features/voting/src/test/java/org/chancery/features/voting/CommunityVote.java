@@ -7,11 +7,13 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.chancery.engine.PermitFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.model.ModelFiles;
 import org.chancery.engine.api.node.Engine;
@@ -46,6 +48,7 @@ record CommunityVote(Engine engine, String number, String id) {
             "650102199003077063",
             "650102199003077071",
             "65010219900307708X");
+    static final String COMMUNITY = "SQ-01";
     static final String STRANGER = "650102199003079990";
     static final String NAME = "示范社区口袋公园 <b>2027</b>";
     static final String QUESTION = "是否同意将示范路旧车棚改建为口袋公园？ Should the old bicycle shed become a park?";
@@ -60,8 +63,8 @@ record CommunityVote(Engine engine, String number, String id) {
     record Verdict(int exitCode, String output) {}
 
     /**
-     * Configures a node on which two of three trustees decrypt, which is faster than the pack's five of nine. Like the
-     * pack of 1.0.0, its model names no minimum, so five ballots are enough, and it counts any number of paper ballots.
+     * Configures a node whose model, like the pack of 1.0.0, names no minimum, counts any number of paper ballots, and
+     * ends without a result if too few online ballots count.
      */
     static EngineConfig config(String node, Path directory, Clock clock) {
         LegalClock legal =
@@ -69,9 +72,13 @@ record CommunityVote(Engine engine, String number, String id) {
         ModelFiles pack = ShippedPacks.files("e-voting");
         String model = pack.texts()
                 .get("e-voting.bpmn")
-                .replaceAll("civil, court, audit, [a-z, ]+", "civil, court, audit")
+                .replace("civil, court, archive", "civil, court, audit")
                 .replaceAll("<camunda:property name=\"(minimumBallots|keepFewUnopened)\".*", "")
-                .replace("\"trusteesNeeded\" value=\"5\"", "\"trusteesNeeded\" value=\"2\"");
+                .replace("</bpmn:process>", """
+                        <bpmn:boundaryEvent id="tooFew" attachedToRef="tally">
+                          <bpmn:errorEventDefinition errorRef="error-too-few"/></bpmn:boundaryEvent>
+                        <bpmn:sequenceFlow id="f-tooFew" sourceRef="tooFew" targetRef="notifyCancelled"/>
+                        </bpmn:process><bpmn:error id="error-too-few" errorCode="too-few"/>""");
         return new EngineConfig(
                         node,
                         DatabaseFixture.in(directory),
@@ -90,21 +97,42 @@ record CommunityVote(Engine engine, String number, String id) {
     }
 
     static void load(Engine engine, Map<String, String> cells) {
-        RegisterSentences.load(engine, "voters", cells);
+        Map<String, String> row = new HashMap<>(cells);
+        row.putIfAbsent("voterCommunity", COMMUNITY);
+        load(engine, "voters", row);
+    }
+
+    private static void load(Engine engine, String register, Map<String, String> cells) {
+        RegisterSentences.load(engine, register, cells);
         await().atMost(PATIENCE)
-                .until(() -> engine.service(RegisterLoadService.class).list(CLERK, "voters").stream()
+                .until(() -> engine.service(RegisterLoadService.class).list(CLERK, register).stream()
                         .allMatch(load -> load.state() == RegisterLoadService.State.DONE));
     }
 
     static void loadRoll(Engine engine) {
+        load(engine, "communities", Map.of("community", COMMUNITY, "communityName", "示范社区", "committee", "居委会"));
         ROLL.forEach(identifier -> load(engine, Map.of("citizenId", identifier, "voterName", "陈示例")));
     }
 
     static CommunityVote begin(Engine engine) {
-        Map<String, Object> form =
-                Map.of("contactName", "马示例", "voteName", NAME, "question", QUESTION, "votingPeriod", "PT10M");
+        Map<String, Object> form = Map.of(
+                "contactName",
+                "马示例",
+                "voteName",
+                NAME,
+                "question",
+                QUESTION,
+                "votingPeriod",
+                "PT10M",
+                "community",
+                COMMUNITY,
+                "explanation",
+                "费用约 12 万元。",
+                "pollingPlace",
+                "居委会一楼");
+        Actor organiser = PermitFixture.newStaffApplicant();
         String key = UUID.randomUUID().toString();
-        String number = CLIENT.call(() -> engine.cases().start(ScenarioActors.APPLICANT, "e-voting", form, key));
+        String number = CLIENT.call(() -> engine.cases().start(organiser, "e-voting", form, key));
         complete(engine, CLERK, number, Map.of("examination", "accept"));
         CommunityVote vote = ofCase(engine, number);
         await().atMost(PATIENCE)

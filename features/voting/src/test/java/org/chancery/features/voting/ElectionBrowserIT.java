@@ -50,15 +50,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Holds the shipped pack's election in browsers, by keyboard alone. Each of the nine trustees has a browser, in Chinese or
+ * Holds the shipped pack's election in browsers, by keyboard alone. Each of the three trustees has a browser, in Chinese or
  * English by turns. One voter uses a phone in Chinese, and the other a computer in English.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class ElectionBrowserIT {
 
-    private static final List<String> TRUSTEES =
-            List.of("civil", "judge", "audit", "policy", "finance", "data", "regulator", "hotline", "archivist");
+    private static final List<String> TRUSTEES = List.of("civil", "judge", "archivist");
     private static final int MAX_TABS = 60;
     private static final AdvancingClock CLOCK = new AdvancingClock();
 
@@ -88,7 +87,7 @@ class ElectionBrowserIT {
             ConsoleFixture.awaitWritable(engine);
             Page phone = open("founder", "zh-CN", 360, "elections");
             assertThat(phone.locator(".empty")).hasText("暂无投票。");
-            String number = apply(phone);
+            String number = apply(open("official", "zh-CN", 360, "apply/form/e-voting"));
             completeTask("civil", "en", page -> chooseFirst(page, "examination"));
             vote = CommunityVote.ofCase(engine, number);
 
@@ -96,7 +95,11 @@ class ElectionBrowserIT {
             phone.navigate("elections");
             phone.locator("tbody a").waitFor();
             screens.check(phone, "elections", "zh-CN");
-            activate(phone, phone.locator("tbody a"));
+            phone.navigate("cases");
+            assertThat(phone.locator(".own-votes")).containsText("网络投票");
+            screens.check(phone, "own-votes", "zh-CN");
+            activate(phone, phone.locator(".own-votes a"));
+            assertThat(phone.locator(".election-details")).containsText("居委会一楼");
             assertThat(phone.locator(".notice-note")).containsText("请确认是您本人");
             try (Page unverified = open("trainee", "zh-CN", 360, "elections/" + vote.id())) {
                 assertThat(unverified.locator(".notice-note")).containsText("实名认证");
@@ -107,7 +110,7 @@ class ElectionBrowserIT {
             Path board = checkPublicPage(counted);
 
             checkOffline(board, counted);
-            checkVoidVote(engine);
+            checkVoteWithOneOnlineBallot(engine);
             assertThat(sent.toString())
                     .contains("individual_proofs")
                     .doesNotContain(codes)
@@ -119,7 +122,9 @@ class ElectionBrowserIT {
 
     /** Returns the case number. */
     private static String apply(Page page) {
-        page.navigate("apply/form/e-voting");
+        type(page, "input[id*=c-community]", CommunityVote.COMMUNITY);
+        type(page, "textarea[id*=c-explanation]", "旧车棚已停用两年。改建费用约 12 万元。");
+        type(page, "input[id*=c-pollingPlace]", "居委会一楼，9:00 至 17:00");
         type(page, "textarea[id*=c-question]", CommunityVote.QUESTION);
         type(page, "input[id*=c-voteName]", CommunityVote.NAME);
         chooseFirst(page, "votingPeriod");
@@ -148,7 +153,13 @@ class ElectionBrowserIT {
 
     private void generateKey() {
         for (String user : TRUSTEES) {
-            Page page = open(user, trustees.size() % 2 == 0 ? "zh-CN" : "en", 1280, "elections/" + vote.id());
+            Page page = open(user, trustees.size() % 2 == 0 ? "zh-CN" : "en", 1280, "inbox");
+            Locator turn = page.locator(".trustee-turns a");
+            turn.waitFor();
+            if (trustees.size() < 2) {
+                screens.check(page, "trustee-turn", trustees.isEmpty() ? "zh-CN" : "en");
+            }
+            turn.press("Enter"); // the layout's slots put it elsewhere in the tab order than in the document
             trustees.add(page);
             assertThat(page.locator("[data-round=CERTIFICATE] .election-code"))
                     .not()
@@ -164,7 +175,7 @@ class ElectionBrowserIT {
         assertThat(trustees.get(1).locator("chancery-trustee [role=alert]")).containsText("not your seat’s code");
         assertThat(trustees.get(1).locator(".trustee-ballots")).containsText("12 voters");
         assertBrowserRefuses("POLYNOMIAL", "would not keep the ballots secret", "p => p.input.rules.minimum = 1");
-        assertBrowserRefuses("POLYNOMIAL", "would not keep the ballots secret", "p => p.input.context.threshold = 4");
+        assertBrowserRefuses("POLYNOMIAL", "would not keep the ballots secret", "p => p.input.context.threshold = 1");
         endSession(trustees.get(1));
         enterCode(trustees.get(1), "POLYNOMIAL", codes.get(1));
         assertThat(trustees.get(1).locator("chancery-trustee [role=alert]"))
@@ -181,7 +192,7 @@ class ElectionBrowserIT {
                     assertBrowserRefuses(round, "The data from trustee 3 is not valid", """
                             async panel => {
                               const all = JSON.parse(await panel.$server.loadPolynomials()).map(JSON.parse);
-                              all[2].secrets[1] = all[3].secrets[1];
+                              all[2].secrets[1] = all[0].secrets[1];
                               panel.$server.loadPolynomials = async () => JSON.stringify(all.map(one => JSON.stringify(one)));
                             }""");
                 }
@@ -350,13 +361,19 @@ class ElectionBrowserIT {
                 "does not match the key ceremony",
                 "panel => panel.input.tally = panel.input.tally.replace(/\\d+/, '2')");
         assertThat(trustees.get(1).locator(".trustee-ballots"))
-                .containsText("counted: 11. Replaced by a paper vote: 1. The minimum is 10");
+                .containsText("counted: 11. Replaced by a paper vote: 1. The minimum is 5");
         checkFalseTallies();
-        for (int seat : new int[] {0, 1, 4, 7, 8}) {
+        for (int seat : new int[] {1, 2}) {
             assertThat(vote.board().outcome()).isEmpty();
             doRound(seat, "DECRYPTION");
         }
         vote.awaitPhase(Phase.DECIDED);
+        assertThat(trustees.getFirst().locator(".trustee-turns a")).hasCount(0);
+        Page voter = open("founder", "en", 360, "cases");
+        assertThat(voter.locator(".own-votes")).containsText("Result: Adopted");
+        activate(voter, voter.locator(".own-votes a"));
+        assertThat(voter.locator(".election")).containsText("12 of 12 voters took part");
+        screens.check(voter, "result", "en");
         console.closePages();
     }
 
@@ -364,6 +381,7 @@ class ElectionBrowserIT {
         ElectionParameters election = ElectionParameters.parse(vote.board().parameters());
         List<String> all = vote.elections().listCountedBallots(CommunityVote.CLERK, vote.id(), 0);
         List<String> one = all.subList(0, 1);
+        List<String> five = all.subList(0, 5); // too few, because a paper vote has replaced a ballot
         List<String> allButOne = all.subList(1, all.size());
         VoterCredential stranger = VoterCredential.derive(vote.id(), new byte[32]);
         List<String> withStranger = new ArrayList<>(all);
@@ -376,8 +394,8 @@ class ElectionBrowserIT {
         String invalid = "not the sum of valid ballots";
 
         assertBrowserRefuses("DECRYPTION", "too few ballots", offer(one, one, "p.input.overridden = 0"));
-        assertBrowserRefuses("DECRYPTION", "too few ballots", offer(allButOne, allButOne, ""));
-        assertBrowserRefuses("DECRYPTION", "does not match the key", offer(all, all, "p.input.rules.minimum = 5"));
+        assertBrowserRefuses("DECRYPTION", "too few ballots", offer(five, five, ""));
+        assertBrowserRefuses("DECRYPTION", "does not match the key", offer(all, all, "p.input.rules.minimum = 6"));
         assertBrowserRefuses("DECRYPTION", "does not match the key", offer(all, all, "delete p.input.rules"));
         assertBrowserRefuses("DECRYPTION", invalid, offer(all, one, ""));
         assertBrowserRefuses("DECRYPTION", invalid, offer(one, one, "p.input.counted = 11"));
@@ -412,20 +430,20 @@ class ElectionBrowserIT {
                 }""".formatted(MessageCodec.write(ballots), MessageCodec.write(tally), more);
     }
 
-    private void checkVoidVote(Engine engine) {
+    private void checkVoteWithOneOnlineBallot(Engine engine) {
         CommunityVote small = CommunityVote.begin(engine).open();
         String code = small.simulator().vote(small.voter(2), 1);
         CLOCK.advance(CommunityVote.PERIOD);
         small.countPaper(0, 0, 0);
-        small.awaitPhase(Phase.VOID);
+        small.awaitPhase(Phase.DECIDED);
 
         Page voter = open("founder", "zh-CN", 360, "elections/" + small.id());
-        assertThat(voter.locator(".notice-note")).containsText("重新举行投票");
+        assertThat(voter.locator(".election")).containsText("参加人数不足");
         screens.check(voter, "void", "zh-CN");
         Page visitor = console.openAnonymous("en", ColorScheme.LIGHT, 1280, 800);
         visitor.navigate("transparency/elections/" + small.id() + "?code=" + URLEncoder.encode(code, UTF_8));
         assertThat(visitor.locator(".election")).containsText("This ballot stays encrypted");
-        assertThat(visitor.locator(".election")).containsText("can hold the vote again");
+        assertThat(visitor.locator(".election")).containsText("they were not decrypted");
         screens.check(visitor, "board-void", "en");
     }
 
@@ -467,7 +485,7 @@ class ElectionBrowserIT {
         Verdict verdict = CommunityVote.verify(board, "--policy", policy, "--tracking-code", counted);
         assertThat(verdict.output())
                 .startsWith("VALID: ")
-                .contains("is counted", "5 of 9", "minimum of 10", "No: 1 (1 online, 0 on paper)", "left unopened: 1");
+                .contains("is counted", "2 of 3", "minimum of 5", "No: 1 (1 online, 0 on paper)", "left unopened: 1");
         assertThat(verdict.exitCode()).isZero();
         assertThat(CommunityVote.verify(board, "--policy", policy, "--tracking-code", "other")
                         .exitCode())

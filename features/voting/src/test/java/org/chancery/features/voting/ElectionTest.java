@@ -22,11 +22,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.LicenceNodeFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.UserAccount;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -216,6 +220,11 @@ class ElectionTest {
 
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> elections.get(vote.id()).phase(), Phase.VOID::equals);
+        assertThat(engine.cases()
+                        .view(ScenarioActors.AUDITOR, vote.number())
+                        .summary()
+                        .status())
+                .isEqualTo(CaseService.Status.TERMINATED);
         assertRefused("election.other-round", () -> elections.submit(CLERK, vote.id(), 1, Round.DECRYPTION, "{}"));
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         elections.exportArchive(vote.id()).accept(archive);
@@ -298,6 +307,52 @@ class ElectionTest {
         assertRefused("election.second-seat", () -> elections.submit(inBoth, vote.id(), 2, Round.CERTIFICATE, second));
 
         assertThat(elections.get(vote.id()).messageCounts()).containsExactly(1, 0, 0);
+    }
+
+    @Test
+    void eachTrusteeIsToldOnlyOfTheirOwnNextStep() {
+        Actor colleague = ScenarioActors.named("civil#2");
+        Actor judge = new Actor("p-judge", "court", Set.of(Actor.Role.CLERK), Set.of("court"));
+        engine.service(AccountService.class)
+                .provision(List.of(UserAccount.of(judge, "trustee@example.org", Map.of("und", "Judge"), "")));
+        CommunityVote vote = CommunityVote.begin(engine);
+        Function<Actor, List<Round>> turns = user -> elections.listTurns(user).stream()
+                .filter(turn -> turn.election().id().equals(vote.id()))
+                .map(ElectionService.Turn::round)
+                .toList();
+        assertThat(turns.apply(colleague)).containsExactly(Round.CERTIFICATE);
+        assertThat(turns.apply(ScenarioActors.named("tax"))).isEmpty();
+        assertThat(elections.listTurns(CLERK))
+                .allMatch(turn -> turn.due().orElseThrow().isAfter(CLOCK.instant()));
+        await().atMost(PATIENCE).until(() -> LedgerPlaintextFixture.read(LEDGER).contains("\"action\":\"notice\""));
+
+        vote.simulator().submit(1, Round.CERTIFICATE);
+        assertThat(turns.apply(CLERK)).as("while the others do step 1").isEmpty();
+        vote.simulator().submit(2, Round.CERTIFICATE);
+        vote.simulator().submit(3, Round.CERTIFICATE);
+
+        assertThat(turns.apply(CLERK)).containsExactly(Round.POLYNOMIAL);
+        assertThat(turns.apply(colleague)).as("who has no code").isEmpty();
+    }
+
+    @Test
+    void onlyTheCommunitysResidentsFindTheVoteAndItsOutcome() {
+        String elsewhere = "650102199208154026";
+        CommunityVote.load(engine, Map.of("citizenId", elsewhere, "voterName", "何示例", "voterCommunity", "SQ-02"));
+        CommunityVote vote = CommunityVote.begin(engine).open();
+        Actor outsider = vote.simulator().voter(elsewhere);
+        assertRefused("election.not-on-roll", () -> elections.enterBooth(outsider, vote.id()));
+        assertThat(elections.listForVoter(outsider)).isEmpty();
+
+        vote.voteOnline(0, 5, 1);
+        CLOCK.advance(PERIOD);
+        vote.countPaper(0, 0, 0);
+        vote.decrypt(1, 2);
+
+        assertThat(elections.listForVoter(vote.voter(7)))
+                .filteredOn(election -> election.id().equals(vote.id()))
+                .extracting(election -> election.terms().reporting().announcement())
+                .containsExactly(Map.of("en", "Adopted", "zh-CN", "通过"));
     }
 
     @Test

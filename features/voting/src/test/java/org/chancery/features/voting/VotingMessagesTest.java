@@ -34,7 +34,8 @@ class VotingMessagesTest {
         for (BulletinBoard.Status status : BulletinBoard.Status.values()) {
             keys.addAll(Set.of("board.status." + status, "board.ballot." + status, "board.ballot." + status + ".text"));
         }
-        Stream.of("board.ballot.counted", "board.ballot.void").forEach(key -> keys.addAll(Set.of(key, key + ".text")));
+        Stream.of("board.ballot.counted", "board.ballot.unopened", "board.ballot.void")
+                .forEach(key -> keys.addAll(Set.of(key, key + ".text")));
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
                 KEY.matcher(Files.readString(source)).results().forEach(match -> keys.add(match.group(1)));

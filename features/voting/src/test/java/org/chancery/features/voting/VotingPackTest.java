@@ -28,13 +28,14 @@ class VotingPackTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            "trusteesNeeded" value="5"    | "trusteesNeeded" value="10"         | model.template.trusteesNeeded
-            "trusteesNeeded" value="5"    | "trusteesNeeded" value="1"          | model.template.trusteesNeeded
-            "minimumBallots" value="10"   | "minimumBallots" value="1"          | model.template.minimumBallots
-            "minimumBallots" value="10"   | "minimumBallots" value="4"          | model.template.minimumBallots
+            "trusteesNeeded" value="2"    | "trusteesNeeded" value="4"          | model.template.trusteesNeeded
+            "trusteesNeeded" value="2"    | "trusteesNeeded" value="1"          | model.template.trusteesNeeded
+            "minimumBallots" value="5"    | "minimumBallots" value="1"          | model.template.minimumBallots
+            "minimumBallots" value="5"    | "minimumBallots" value="4"          | model.template.minimumBallots
             "checkingGroup" value="audit" | "checkingGroup" value="civil"       | model.template.checkingGroup
             "rollRegister" value="voters" | "rollRegister" value="vote-results" | election.roll
             "rollRegister" value="voters" | "rollRegister" value="unknown"      | election.roll
+            voterCommunity=community      | street=community                    | election.roll
             ${collectBallots}             | ${readDate}                         | election.step-order
             """)
     void deploymentRefusesAnElectionThatCouldNotRun(String right, String wrong, String code) {

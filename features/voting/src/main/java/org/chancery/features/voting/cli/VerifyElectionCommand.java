@@ -181,6 +181,13 @@ public final class VerifyElectionCommand implements CommandExtension, Callable<I
                 .map(BoardEntry.Close::countUnopened)
                 .filter(unopened -> unopened > 0)
                 .ifPresent(unopened -> print("verify-election.unopened", unopened));
+        board.flatMap(BulletinBoard::closing)
+                .map(BoardEntry.Close::paperCounts)
+                .filter(paper -> report.result().isEmpty() && paper.stream().anyMatch(count -> count > 0))
+                .ifPresent(paper -> {
+                    print("verify-election.paper-only");
+                    printCounts(report.election().questions().getFirst(), paper, Optional.empty());
+                });
         report.tally().ifPresent(tally -> print("verify-election.tally", tally.fingerprint()));
         report.result().ifPresent(counts -> {
             for (int i = 0; i < counts.size(); i++) {

@@ -97,7 +97,10 @@ class BulletinBoardController implements PortalModule {
                     new HtmlTable(page.t("board.title"), List.of(page.t("elections.name"), page.t("elections.phase")));
             elections.forEach(election -> table.addRow(List.of(
                     anchor(path(election.id()), election.terms().name()),
-                    text(page.t("election.phase." + election.phase())))));
+                    text(election.terms()
+                            .reporting()
+                            .findAnnouncement(page.locale())
+                            .orElse(page.t("election.phase." + election.phase()))))));
             page.add(
                     elections.isEmpty() ? emptyState(page.t("elections.empty")) : table.element(),
                     pager(page, PATH, elections));
@@ -115,10 +118,13 @@ class BulletinBoardController implements PortalModule {
         page.back(PATH, page.t("board.title"))
                 .heading(election.terms().name())
                 .lead(election.terms().question());
-        if (!page.parameter("code").isEmpty()) {
-            page.add(trackingResult(page, election));
-        }
         Optional<Board> board = context.elections().findBoard(election.id());
+        if (!page.parameter("code").isEmpty()) {
+            page.add(trackingResult(page, election, board.flatMap(Board::outcome)));
+        }
+        if (!election.terms().details().isEmpty() && !election.phase().isFinal()) {
+            page.add(paragraph(election.terms().details()).addClass("election-details"));
+        }
         board.flatMap(Board::outcome)
                 .ifPresentOrElse(
                         outcome -> page.add(
@@ -150,12 +156,12 @@ class BulletinBoardController implements PortalModule {
                 ballots(page, election)));
     }
 
-    private Element trackingResult(HtmlPage page, Election election) {
+    private Element trackingResult(HtmlPage page, Election election, Optional<Outcome> outcome) {
         Optional<Status> status = context.elections()
                 .findBallot(election.id(), page.parameter("code").replaceAll("\\s", ""))
                 .map(TrackedBallot::status);
         String inBox = switch (election.phase()) {
-            case DECRYPTING, DECIDED -> "counted";
+            case DECRYPTING, DECIDED -> outcome.stream().allMatch(Outcome::isDecrypted) ? "counted" : "unopened";
             case VOID -> "void";
             default -> Status.COUNTS.name();
         };
@@ -184,10 +190,15 @@ class BulletinBoardController implements PortalModule {
                 .map(seat -> page.departmentName(election.terms().trustees().get(seat - 1)))
                 .collect(Collectors.joining(page.t("board.separator")));
         Element section = section(
-                page.t("board.result"),
+                election.terms()
+                        .reporting()
+                        .findAnnouncement(page.locale())
+                        .map(text -> page.t("election.outcome", text))
+                        .orElse(page.t("board.result")),
                 table.element().attr("tabindex", "0"),
                 paragraph(page.t("board.result.turnout", turnout.counted() + turnout.paperVoters(), turnout.voters())),
-                paragraph(page.t("board.result.text", trustees)));
+                paragraph(
+                        outcome.isDecrypted() ? page.t("board.result.text", trustees) : page.t("board.result.paper")));
         return outcome.unopened() == 0
                 ? section
                 : section.appendChild(paragraph(page.t("board.result.unopened", outcome.unopened())));

@@ -5,9 +5,12 @@ import com.vaadin.flow.component.html.H2;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.Optional;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.ConsoleModule;
+import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.features.voting.ElectionService.Election;
+import org.chancery.features.voting.ElectionService.Phase;
 
 /** Shows the phase of a case's election. */
 class ElectionLinkPanel extends Section implements ConsoleModule.CasePanel {
@@ -33,6 +36,12 @@ class ElectionLinkPanel extends Section implements ConsoleModule.CasePanel {
             add(
                     new H2(getTranslation("election.phase." + election.get().phase())),
                     new Paragraph(new Anchor(ElectionView.path(election.get()), getTranslation("election.open"))));
+            if (election.get().phase() == Phase.CLOSED && CurrentUser.actor().hasRole(Role.CLERK)) {
+                add(new Paragraph(getTranslation(
+                        "paper.count",
+                        election.get().paperVoters(),
+                        election.get().confirmedVoters())));
+            }
         }
         shown = election;
         setVisible(election.isPresent());

@@ -20,9 +20,12 @@ import org.chancery.console.shell.PortalPaths;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.features.voting.ElectionService.Board;
 import org.chancery.features.voting.ElectionService.Election;
 import org.chancery.features.voting.ElectionService.Phase;
 import org.chancery.features.voting.ElectionService.Round;
+import org.chancery.features.voting.ElectionService.Turn;
+import org.chancery.features.voting.board.BulletinBoard.Turnout;
 
 /** Shows an election, with whatever the user can do in it now: vote, act as a trustee, or record paper votes. */
 @Route(ElectionsView.ROUTE + "/:id")
@@ -30,8 +33,7 @@ import org.chancery.features.voting.ElectionService.Round;
 public class ElectionView extends AbstractConsoleView implements BeforeEnterObserver {
 
     /** The user's part of the page. It is redrawn only when this changes, which keeps what they have entered. */
-    private record Task(
-            boolean votes, boolean isVoid, boolean recordsPaper, Optional<Round> round, Optional<Integer> seat) {}
+    private record Task(Phase phase, boolean recordsPaper, Optional<Round> round, Optional<Integer> seat) {}
 
     private final transient VotingScreenContext context;
     private final Paragraph status = Widgets.lead("");
@@ -80,24 +82,16 @@ public class ElectionView extends AbstractConsoleView implements BeforeEnterObse
 
     private void show(Election election) {
         shown = election;
-        status.setText(
-                election.phase() == Phase.OPEN
-                        ? t(
-                                "election.open-until",
-                                context.time().dateTime(election.closesAt().orElseThrow(), getLocale()))
-                        : t("election.phase." + election.phase()));
+        status.setText(context.describeStatus(election, getLocale()));
         Actor user = CurrentUser.actor();
         Optional<Round> round = election.round();
         Task next = new Task(
-                election.phase() == Phase.OPEN && user.hasRole(Actor.Role.APPLICANT),
-                election.phase() == Phase.VOID,
+                election.phase(),
                 election.phase().acceptsPaperVotes()
                         && (election.terms().isPollingClerk(user)
                                 || election.terms().isChecker(user)),
                 round,
-                round.flatMap(current -> election.seatsOf(user).stream()
-                        .filter(seat -> !election.hasSent(seat, current))
-                        .findFirst()));
+                round.flatMap(current -> findSeat(election, current, user)));
         if (!next.equals(task)) {
             task = next;
             showTask(election);
@@ -108,19 +102,42 @@ public class ElectionView extends AbstractConsoleView implements BeforeEnterObse
         }
     }
 
+    /** Another member of a seat's group may stand in, if the trustee has given them the code. */
+    private Optional<Integer> findSeat(Election election, Round round, Actor user) {
+        List<Integer> seats = election.seatsOf(user);
+        return context.elections().listTurns(user).stream()
+                .filter(turn -> turn.election().id().equals(election.id()))
+                .map(Turn::seat)
+                .findFirst()
+                .or(() -> seats.stream()
+                        .filter(seat -> seats.size() == 1 && !election.hasSent(seat, round))
+                        .findFirst());
+    }
+
     private void showTask(Election election) {
         work.removeAll();
+        Actor user = CurrentUser.actor();
+        if (task.seat().isEmpty()
+                && !election.terms().details().isEmpty()
+                && !task.phase().isFinal()) {
+            work.add(Widgets.styled(new Paragraph(election.terms().details()), "election-details"));
+        }
         try {
-            if (task.votes()) {
+            if (task.phase() == Phase.OPEN && user.hasRole(Actor.Role.APPLICANT)) {
                 work.add(new BoothPanel(context, election, feedback));
             } else {
-                work.add(new Paragraph(election.terms().question()));
+                work.addComponentAsFirst(new Paragraph(election.terms().question()));
             }
-            if (task.isVoid()) {
+            if (task.phase() == Phase.DECIDED) {
+                context.elections().findBoard(election.id()).ifPresent(board -> showResult(election, board));
+            }
+            if (task.phase() == Phase.VOID) {
                 work.add(MessageBanner.note(t("election.void"), t("election.void.text")));
             }
             if (task.seat().isPresent()) {
                 work.add(new TrusteePanel(context, election, task.seat().get(), feedback, this::refresh));
+            } else if (!election.seatsOf(user).isEmpty() && task.phase() != Phase.VOID) {
+                work.add(Widgets.muted(t(task.phase().isFinal() ? "trustee.ended" : "trustee.idle")));
             }
         } catch (EngineException.NotPermitted refusal) {
             work.add(MessageBanner.note(t("booth.refused"), context.errors().text(refusal, getLocale())));
@@ -130,6 +147,28 @@ public class ElectionView extends AbstractConsoleView implements BeforeEnterObse
         if (task.recordsPaper()) {
             work.add(new PaperVotersPanel(context, election));
         }
+    }
+
+    private void showResult(Election election, Board board) {
+        board.outcome().ifPresent(outcome -> {
+            DataTable table = DataTable.translated("board.result", "board.option", "board.total");
+            List<String> options = election.terms().options();
+            for (int choice = 1; choice <= options.size(); choice++) {
+                table.addRow(
+                        text(options.get(choice - 1)),
+                        text(outcome.totals().get(choice).toString()));
+            }
+            table.addRow(
+                    text(t("election.blank")), text(outcome.totals().getFirst().toString()));
+            if (outcome.unopened() > 0) {
+                table.addRow(text(t("election.unopened")), text(Integer.toString(outcome.unopened())));
+            }
+            Turnout turnout = board.turnout();
+            work.add(
+                    table,
+                    new Paragraph(
+                            t("board.result.turnout", turnout.counted() + turnout.paperVoters(), turnout.voters())));
+        });
     }
 
     private void showProgress(Election election, Round round) {

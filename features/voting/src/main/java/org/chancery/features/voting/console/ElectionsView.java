@@ -28,22 +28,25 @@ public class ElectionsView extends AbstractConsoleView {
             add(Widgets.emptyState(t("elections.empty")));
             return;
         }
+        List<String> waiting = context.elections().listTurns(CurrentUser.actor()).stream()
+                .map(turn -> turn.election().id())
+                .toList();
         DataTable table =
                 DataTable.translated("elections.title", "elections.name", "elections.phase", "elections.closes");
         for (Election election : elections) {
             table.addRow(
                     new Anchor(ElectionView.path(election), election.terms().name()),
-                    text(t(awaitsUser(election) ? "elections.your-turn" : "election.phase." + election.phase())),
+                    text(election.terms()
+                            .reporting()
+                            .findAnnouncement(getLocale())
+                            .orElse(t(
+                                    waiting.contains(election.id())
+                                            ? "elections.your-turn"
+                                            : "election.phase." + election.phase()))),
                     text(election.closesAt()
                             .map(at -> context.time().dateTime(at, getLocale()))
                             .orElse("–")));
         }
         add(table, new Paragraph(PortalPaths.link(BulletinBoardController.PATH, t("elections.all"))));
-    }
-
-    private static boolean awaitsUser(Election election) {
-        return election.round().stream()
-                .anyMatch(round -> election.seatsOf(CurrentUser.actor()).stream()
-                        .anyMatch(seat -> !election.hasSent(seat, round)));
     }
 }

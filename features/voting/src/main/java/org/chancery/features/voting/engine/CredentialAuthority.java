@@ -11,6 +11,8 @@ import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.module.ModuleContext;
 import org.chancery.features.registers.engine.RegisterReader;
 import org.chancery.features.voting.ElectionService;
+import org.chancery.features.voting.ElectionService.FixedRoll;
+import org.chancery.features.voting.ElectionService.Terms;
 import org.chancery.features.voting.belenios.VoterCredential;
 import org.chancery.features.voting.engine.ElectionRepository.StoredElection;
 import org.chancery.ledger.Sha256;
@@ -28,9 +30,17 @@ record CredentialAuthority(ModuleContext context) {
      */
     List<BigInteger> issueAll(StoredElection election, Instant at) {
         LocalDate day = LocalDate.ofInstant(at, context.config().zone());
-        List<String> references = context.transactions()
-                .run(connection -> new RegisterReader(connection)
-                        .listReferences(election.terms().roll(), day, at, context.keys()));
+        List<String> references = context.transactions().run(connection -> {
+            RegisterReader reader = new RegisterReader(connection);
+            Terms terms = election.terms();
+            List<String> all = reader.listReferences(terms.roll(), day, at, context.keys());
+            // A register that was not read to its end counts as too large.
+            return terms.rollValues().isEmpty() || reader.exceedsReferences(terms.roll(), day, at)
+                    ? all
+                    : all.stream()
+                            .filter(reader.matcher(terms.roll(), day, at, terms.rollValues()))
+                            .toList();
+        });
         int minimum = election.terms().minimumBallots();
         if (references.size() < minimum || references.size() > ElectionService.MAX_VOTERS) {
             throw new EngineException.NotPermitted("election.roll-size", Map.of());
@@ -65,6 +75,24 @@ record CredentialAuthority(ModuleContext context) {
             }
             return derive(election, identifiers);
         });
+    }
+
+    /** Returns whether this person was on the roll when it was fixed. It also works after the link is destroyed. */
+    boolean isListed(Terms terms, String identifier) {
+        return terms.fixedRoll().stream()
+                .map(FixedRoll::at)
+                .anyMatch(at -> context.transactions().run(connection -> {
+                    RegisterReader reader = new RegisterReader(connection);
+                    LocalDate day = LocalDate.ofInstant(at, context.config().zone());
+                    return reader
+                            .locate(
+                                    terms.roll(),
+                                    List.of(identifier),
+                                    context.keys(),
+                                    context.config().checks())
+                            .stream()
+                            .anyMatch(reader.matcher(terms.roll(), day, at, terms.rollValues()));
+                }));
     }
 
     /** Returns the credentials that these people have if they are on the roll. */

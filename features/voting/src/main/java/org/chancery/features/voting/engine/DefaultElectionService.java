@@ -2,6 +2,8 @@ package org.chancery.features.voting.engine;
 
 import java.io.OutputStream;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,8 @@ import org.chancery.ledger.Receipt;
 record DefaultElectionService(ModuleContext context, BoardStore boards, CredentialAuthority credentials)
         implements ElectionService {
 
+    private static final Duration SHOWN_AFTER_VOTING = Duration.ofDays(30);
+
     /** @param position in the list of public credentials */
     private record Voter(VoterCredential credential, BigInteger publicKey, int position) {}
 
@@ -59,6 +63,50 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
         return read(elections -> elections.findByCase(caseNumber).map(election -> toElection(elections, election)));
     }
 
+    @Override
+    public List<Election> listForVoter(Actor voter) {
+        Instant oldest = context.clock().instant().minus(SHOWN_AFTER_VOTING);
+        return findIdentifier(voter).stream()
+                .flatMap(identifier -> read(elections -> elections.findClosingAfter(oldest)).stream()
+                        .filter(election -> credentials.isListed(election.terms(), identifier)))
+                .map(election -> read(elections -> toElection(elections, election)))
+                .toList();
+    }
+
+    @Override
+    public List<Turn> listTurns(Actor trustee) {
+        return listActive().stream()
+                .flatMap(election -> findTurn(election, trustee).stream())
+                .toList();
+    }
+
+    /** Returns the elections whose trustees may have something to do. */
+    List<Election> listActive() {
+        return read(elections -> elections.findActive().stream()
+                .filter(election -> election.phase() == Phase.KEY_CEREMONY || election.phase() == Phase.DECRYPTING)
+                .map(election -> toElection(elections, election))
+                .toList());
+    }
+
+    Optional<Turn> findTurn(Election election, Actor user) {
+        List<Integer> seats = user.hasRole(Actor.Role.CLERK) ? election.seatsOf(user) : List.of();
+        return election.round()
+                .filter(_ -> !seats.isEmpty())
+                .flatMap(round -> read(elections -> {
+                    StoredElection stored = elections.get(election.id());
+                    List<List<String>> persons = elections.findPersons(stored);
+                    boolean seated = persons.stream().anyMatch(acted -> acted.contains(user.personId()));
+                    return seats.stream()
+                            .filter(seat -> !election.hasSent(seat, round))
+                            .filter(seat -> round == Round.CERTIFICATE
+                                    ? !seated
+                                    : persons.get(seat - 1).contains(user.personId()))
+                            .findFirst()
+                            .flatMap(seat -> ElectionWorker.findStep(elections.connection(), stored)
+                                    .map(step -> new Turn(election, seat, round, step.findDeadline())));
+                }));
+    }
+
     private Election toElection(ElectionRepository elections, StoredElection election) {
         return new Election(
                 election.id(),
@@ -77,12 +125,17 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
 
     @Override
     public Optional<Board> findBoard(String id) {
-        return findOpened(load(id))
+        StoredElection election = load(id);
+        return findOpened(election)
                 .map(board -> new Board(
                         board.parameters().orElseThrow().text(),
                         board.turnout(),
                         board.closing().map(close -> MessageCodec.write(close.tally())),
-                        ElectionWorker.findOutcome(board),
+                        election.phase() == Phase.DECIDED
+                                        && !board.turnout()
+                                                .meets(election.terms().minimumBallots())
+                                ? Optional.of(ElectionWorker.toPaperOutcome(board))
+                                : ElectionWorker.findOutcome(board),
                         board.listOtherEntries()));
     }
 
@@ -160,19 +213,22 @@ record DefaultElectionService(ModuleContext context, BoardStore boards, Credenti
 
     private Voter admit(Actor user, StoredElection election) {
         require(isOpen(election), "election.not-open");
-        String identifier = context.shard()
-                .main()
-                .services()
-                .service(AccountService.class)
-                .findByPersonId(user.personId())
-                .map(account -> account.profile().verifiedIdentifier())
-                .filter(verified -> !verified.isEmpty())
-                .orElseThrow(() -> refusal("election.unverified"));
+        String identifier = findIdentifier(user).orElseThrow(() -> refusal("election.unverified"));
         VoterCredential credential =
                 credentials.derive(election, List.of(identifier)).getFirst();
         BigInteger publicKey = credential.publicKey();
         int position = requireOpened(election).findVoter(publicKey).orElseThrow(() -> refusal("election.not-on-roll"));
         return new Voter(credential, publicKey, position);
+    }
+
+    private Optional<String> findIdentifier(Actor user) {
+        return context.shard()
+                .main()
+                .services()
+                .service(AccountService.class)
+                .findByPersonId(user.personId())
+                .map(account -> account.profile().verifiedIdentifier())
+                .filter(verified -> !verified.isEmpty());
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.chancery.engine.spi.record.BusinessTransition;
 import org.chancery.engine.spi.sql.Jdbc;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Phase;
+import org.chancery.features.voting.ElectionService.Reporting;
 import org.chancery.features.voting.ElectionService.Round;
 import org.chancery.features.voting.ElectionService.Terms;
 import org.chancery.features.voting.board.BoardEntry.Close;
@@ -87,6 +88,12 @@ record ElectionRepository(Connection connection) {
         return Jdbc.query(connection, SELECT + "where ACTIVE_ = 1", ElectionRepository::read);
     }
 
+    /** Returns the elections whose online voting has begun, and ends after this time; the latest first. */
+    List<StoredElection> findClosingAfter(Instant time) {
+        return Jdbc.query(
+                connection, SELECT + "where CLOSES_AT_ > ? order by CLOSES_AT_ desc", ElectionRepository::read, time);
+    }
+
     List<StoredElection> findPage(int page) {
         return Jdbc.query(
                 connection,
@@ -123,6 +130,10 @@ record ElectionRepository(Connection connection) {
     void setTerms(String id, Terms terms) {
         set(id, "TERMS_", JsonCodec.write(terms));
         deleteMessages(id);
+    }
+
+    void setReporting(StoredElection election, Reporting reporting) {
+        set(election.id(), "TERMS_", JsonCodec.write(election.terms().with(reporting)));
     }
 
     void setStep(String id, String step) {
@@ -182,6 +193,11 @@ record ElectionRepository(Connection connection) {
                 id,
                 seat,
                 personId);
+    }
+
+    /** Returns, for each seat, who has done each round. */
+    List<List<String>> findPersons(StoredElection election) {
+        return findBySeat(election, "PERSON_");
     }
 
     TrusteeMessages findMessages(StoredElection election) {

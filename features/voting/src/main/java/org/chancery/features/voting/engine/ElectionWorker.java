@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,13 @@ final class ElectionWorker implements Runnable {
             String code = EngineException.of("election", e).code();
             context.transactions().run(connection -> {
                 findStep(connection, new ElectionRepository(connection).get(start.id()))
-                        .ifPresent(step -> step.fail(code));
+                        .ifPresent(step -> {
+                            if (code.equals("election.roll-size") && step.isCaught(CreateElectionTask.ROLL_SIZE)) {
+                                step.throwError(CreateElectionTask.ROLL_SIZE);
+                            } else {
+                                step.fail(code);
+                            }
+                        });
                 return code;
             });
         }
@@ -265,7 +272,11 @@ final class ElectionWorker implements Runnable {
                 .orElseThrow(() -> new EngineException.NotCurrent(null))
                 .tally();
         if (!sealed.turnout().meets(election.terms().minimumBallots())) {
-            declareVoid(election);
+            if (election.terms().reporting().keepsFewUnopened()) {
+                complete(election, Phase.DECIDED, TallyTask.toVariables(sealed.turnout(), toPaperOutcome(sealed)));
+            } else {
+                declareVoid(election);
+            }
             return;
         }
         int sent = (int) read(elections -> elections.countMessages(election)).stream()
@@ -310,6 +321,16 @@ final class ElectionWorker implements Runnable {
                         board.closing().orElseThrow().countUnopened()));
     }
 
+    /** Returns the outcome of a sealed board whose online ballots are never decrypted. */
+    static Outcome toPaperOutcome(BulletinBoard board) {
+        Close close = board.closing().orElseThrow(() -> new EngineException.NotCurrent(null));
+        return new Outcome(
+                Collections.nCopies(close.paperCounts().size(), 0),
+                close.paperCounts(),
+                List.of(),
+                close.countUnopened() + board.turnout().counted());
+    }
+
     /** Sets the phase first, because the case may run on to the next election step. */
     private void complete(StoredElection election, Phase next, Map<String, Object> variables) {
         write(
@@ -321,7 +342,7 @@ final class ElectionWorker implements Runnable {
     }
 
     /** Returns empty if the step has been interrupted, suspended or has an incident. */
-    private static Optional<WaitingStep> findStep(Connection connection, StoredElection election) {
+    static Optional<WaitingStep> findStep(Connection connection, StoredElection election) {
         TaskTemplate template = switch (election.phase()) {
             case KEY_CEREMONY, READY -> CreateElectionTask.TEMPLATE;
             case OPENING, OPEN, CLOSED -> CollectBallotsTask.TEMPLATE;

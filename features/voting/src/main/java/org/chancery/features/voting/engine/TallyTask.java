@@ -18,6 +18,7 @@ import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.features.voting.ElectionService;
 import org.chancery.features.voting.ElectionService.Outcome;
 import org.chancery.features.voting.ElectionService.Phase;
+import org.chancery.features.voting.ElectionService.Reporting;
 import org.chancery.features.voting.board.BulletinBoard.Turnout;
 import org.chancery.features.voting.engine.ElectionRepository.StoredElection;
 
@@ -26,8 +27,8 @@ import org.chancery.features.voting.engine.ElectionRepository.StoredElection;
  * variables with the result have fixed names.
  *
  * @param paperCounts the name of a variable that lists the blank paper ballots, and then those for each option
- * @param keepsFewUnopened whether paper ballots stay in their box if they are fewer than the election's minimum. The
- *     model must then decide whether they could have changed the outcome.
+ * @param keepsFewUnopened whether the paper ballots, or the online ones, are left out of the result if they are fewer
+ *     than the election's minimum. The model must then decide whether they could have changed the outcome.
  */
 record TallyTask(Optional<String> paperCounts, boolean keepsFewUnopened) implements TemplateTask {
 
@@ -75,6 +76,7 @@ record TallyTask(Optional<String> paperCounts, boolean keepsFewUnopened) impleme
         }
         ElectionRepository elections = new ElectionRepository(context.connection());
         elections.setPaperCounts(election.id(), counts);
+        elections.setReporting(election, new Reporting(keepsFewUnopened, Map.of()));
         elections.setPhase(election.id(), Phase.SEALING);
     }
 

@@ -21,8 +21,8 @@ import org.chancery.features.voting.conformance.VotingConformance;
 /** Connects elections to the engine. */
 public final class VotingModule implements ServiceExtension, DeploymentExtension, TemplateExtension, ScenarioExtension {
 
-    private static final List<TaskTemplate> TEMPLATES =
-            List.of(CreateElectionTask.TEMPLATE, CollectBallotsTask.TEMPLATE, TallyTask.TEMPLATE);
+    private static final List<TaskTemplate> TEMPLATES = List.of(
+            CreateElectionTask.TEMPLATE, CollectBallotsTask.TEMPLATE, TallyTask.TEMPLATE, AnnounceOutcomeTask.TEMPLATE);
 
     @Override
     public String id() {
@@ -38,10 +38,12 @@ public final class VotingModule implements ServiceExtension, DeploymentExtension
     public void register(ModuleContext c) {
         BoardStore boards = new BoardStore(c.ledger()::sideLedgers);
         CredentialAuthority credentials = new CredentialAuthority(c);
-        c.services().register(ElectionService.class, new DefaultElectionService(c, boards, credentials));
+        DefaultElectionService elections = new DefaultElectionService(c, boards, credentials);
+        c.services().register(ElectionService.class, elections);
         if (c.shard().isMain()) {
             ElectionWorker worker = new ElectionWorker(c, boards, credentials);
             c.leaderTasks().add(worker);
+            c.leaderTasks().add(new TrusteeReminder(c, elections));
             c.stopActions().add(worker::close);
         }
     }
@@ -58,7 +60,7 @@ public final class VotingModule implements ServiceExtension, DeploymentExtension
         return switch (task.template()) {
             case CreateElectionTask create when task.sharded() || task.multiInstance() -> Optional.of("election.once");
             case CreateElectionTask create
-            when !isRoll(connection, pack, task.process(), create.roll()) -> Optional.of("election.roll");
+            when !isRoll(connection, pack, task.process(), create) -> Optional.of("election.roll");
             case CollectBallotsTask collect
             when task.multiInstance() || lacks(pack, CreateElectionTask.class) -> Optional.of("election.step-order");
             case TallyTask tally
@@ -72,13 +74,16 @@ public final class VotingModule implements ServiceExtension, DeploymentExtension
     }
 
     /** The pack's own check reports a register that cannot be parsed. */
-    private static boolean isRoll(Connection connection, Pack pack, String process, String register) {
+    private static boolean isRoll(Connection connection, Pack pack, String process, CreateElectionTask create) {
+        String register = create.roll();
         String declared = pack.files().texts().get(register + RegisterDeclaration.SUFFIX);
         try {
             return (declared == null
                             ? new RegisterReader(connection).findReadable(register, process)
                             : Optional.of(RegisterReader.parse(declared)))
                     .filter(RegisterDeclaration::personal)
+                    .filter(roll -> create.rollValues().keySet().stream()
+                            .allMatch(field -> roll.field(field).isPresent()))
                     .isPresent();
         } catch (EngineException.NotPermitted invalid) {
             return false;

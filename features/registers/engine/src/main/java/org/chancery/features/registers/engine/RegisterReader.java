@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.EngineException;
@@ -118,6 +119,29 @@ public record RegisterReader(Connection connection) {
                 .listKeys(validOn, recordedBy).stream()
                         .filter(reference -> !entryKeys.isErased(reference))
                         .toList();
+    }
+
+    /** Returns whether {@link #listReferences} would stop before the end of the register. */
+    public boolean exceedsReferences(String register, LocalDate validOn, Instant recordedBy) {
+        return new EntryRepository(connection, register)
+                        .listKeys(validOn, recordedBy)
+                        .size()
+                >= MAX_REFERENCES;
+    }
+
+    /**
+     * Returns a test of whether a personal register lists a {@linkplain #listReferences pseudonym} on a day, as it was
+     * recorded at a time, and with these values. It works only within the transaction.
+     */
+    public Predicate<String> matcher(
+            String register, LocalDate validOn, Instant recordedBy, Map<String, String> values) {
+        EntryRepository entries = new EntryRepository(connection, register);
+        return reference -> entries.find(reference, validOn, Optional.of(recordedBy))
+                .filter(entry -> !entry.closed())
+                .filter(entry -> values.entrySet().stream()
+                        .allMatch(wanted -> entry.read(wanted.getKey()).map(CaseValues::toText).stream()
+                                .anyMatch(wanted.getValue()::equals)))
+                .isPresent();
     }
 
     /** Returns the {@linkplain #listReferences pseudonym} of each key, whether or not the register has an entry for it. */
