@@ -123,7 +123,8 @@ class BulletinBoardController implements PortalModule {
             page.add(trackingResult(page, election, board.flatMap(Board::outcome)));
         }
         if (!election.terms().details().isEmpty() && !election.phase().isFinal()) {
-            page.add(paragraph(election.terms().details()).addClass("election-details"));
+            Element details = paragraph(election.terms().details());
+            page.add(details.addClass("election-details").attr("translate", "no"));
         }
         board.flatMap(Board::outcome)
                 .ifPresentOrElse(

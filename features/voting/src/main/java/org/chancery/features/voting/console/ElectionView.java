@@ -120,7 +120,9 @@ public class ElectionView extends AbstractConsoleView implements BeforeEnterObse
         if (task.seat().isEmpty()
                 && !election.terms().details().isEmpty()
                 && !task.phase().isFinal()) {
-            work.add(Widgets.styled(new Paragraph(election.terms().details()), "election-details"));
+            Paragraph details = Widgets.styled(new Paragraph(election.terms().details()), "election-details");
+            details.getElement().setAttribute("translate", "no");
+            work.add(details);
         }
         try {
             if (task.phase() == Phase.OPEN && user.hasRole(Actor.Role.APPLICANT)) {
