@@ -109,11 +109,29 @@ start_cluster() {
 # manage-users.md.
 create_users() {
   accept_invitations <invitations
+  add_user citizen --name Citizen --department public --role applicant
+  add_user clara --name Clara --department amr --role clerk
+  add_user dan --name Dan --department amr --role clerk
+}
+
+# Arguments: the username and the options of the account.
+add_user() {
   local added change code
-  added=$(chancery user add citizen --name Citizen --department public --role applicant --user ann --url "$(url 1)")
-  change=$(grep -oP 'approve citizen \K\w+' <<<"$added")
-  code=$(chancery user approve citizen "$change" --user bob --url "$(url 1)" | grep -oE '(\w{4}-){3}\w{4}')
+  added=$(chancery user add "$@" --user ann --url "$(url 1)")
+  change=$(grep -oP "approve $1 \K\w+" <<<"$added")
+  code=$(chancery user approve "$1" "$change" --user bob --url "$(url 1)" | grep -oE '(\w{4}-){3}\w{4}')
   accept_invitations "$code" <<<"$added"
+}
+
+# use-registers.md. The application form accepts only the districts and banks in these registers.
+load_registers() {
+  local register loads load
+  for register in districts banks; do
+    loads=$(url 1)/api/registers/$register/loads
+    load=$(as clara "$loads?fileName=$register.csv" --header 'Content-Type: text/csv' \
+      --data-binary "@$scripts/../../process-models/business-registration/demo/$register.csv" | jq -r .load)
+    as dan "$loads/$load/approve" --json '{}' >/dev/null
+  done
 }
 
 # Argument: the second administrator's code, if the invitation has one.

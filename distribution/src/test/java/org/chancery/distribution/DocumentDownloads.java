@@ -62,6 +62,7 @@ record DocumentDownloads(ConsoleFixture console) {
         Map<String, Object> form = new HashMap<>(RegistrationCaseFixture.application(company));
         form.put("legalRepName", representative);
         String number = RegistrationCaseFixture.submit(console, form);
+        RegistrationCaseFixture.confirmAtCounter(console, number);
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
         await().ignoreExceptions()
                 .atMost(Duration.ofMinutes(1))

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.chancery.Application;
+import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.console.account.AccountStore;
 import org.chancery.demo.office.DemoAccounts;
 import org.chancery.engine.api.Actor;
@@ -340,8 +341,9 @@ class EndpointAuthorizationIT {
     }
 
     private static String submit(Actor applicant, String representative) {
-        return engine.cases()
-                .start(applicant, "est", form(representative), UUID.randomUUID().toString());
+        String number = engine.cases().start(applicant, "est", form(representative), UUID.randomUUID().toString());
+        engine.tasks().complete(actor("registrar2"), taskOf(number), RegistrationCaseFixture.CONFIRMATION);
+        return number;
     }
 
     private static Map<String, Object> form(String representative) {

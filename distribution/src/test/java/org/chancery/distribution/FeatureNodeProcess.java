@@ -34,10 +34,10 @@ public final class FeatureNodeProcess implements AutoCloseable {
     private static final String APPLICATION = """
             {"companyName": "乌鲁木齐云杉软件有限公司", "companyType": "limited", "registeredCapital": "1000000.00",
              "capitalCurrency": "CNY", "scope": ["software"], "division": "650102", "address": "示范路88号",
-             "staffExpected": 8, "taxpayerClass": "small", "bankChoice": "icbc", "legalRepName": "李云杉",
-             "legalRepId": "430102198809120125", "agentName": "王经办", "agentId": "650102199003074516",
-             "agentPhone": "13800000000", "corporateShareholders": [{"corporateName": "天山示范投资有限公司",
-             "corporateCode": "91650100MA7WK3TX0N", "corporateShare": "100"}]}""";
+             "staffExpected": 8, "taxpayerClass": "small", "bankChoice": "icbc", "legalRepName": "陈思远",
+             "legalRepId": "650102199003074516", "agentName": "陈思远", "agentId": "650102199003074516",
+             "agentPhone": "13800000000", "naturalShareholders": [{"shareholderName": "陈思远",
+             "shareholderId": "650102199003074516", "shareholderShare": "100"}]}""";
 
     private final Path data;
     private final List<String> settings;

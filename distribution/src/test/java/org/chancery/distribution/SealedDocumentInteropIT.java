@@ -306,6 +306,7 @@ class SealedDocumentInteropIT {
                         .with(new UserAccount.Profile(names, UserAccount.AssuranceLevel.HIGH, "65010219900307003X"))));
         String number =
                 engine.cases().start(owner, "est", RegistrationCaseFixture.application("乌鲁木齐找回示例有限公司"), "robbed");
+        RegistrationCaseFixture.confirmAtCounter(console, number);
         RegistrationCaseFixture.complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
         IssuedDocumentService documents = engine.service(IssuedDocumentService.class);
         String code = await().until(() -> documents.list(owner, number), found -> !found.isEmpty())

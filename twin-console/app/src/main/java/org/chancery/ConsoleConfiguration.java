@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.chancery.console.account.AccountStore;
 import org.chancery.console.account.DisplayNameResolver;
 import org.chancery.console.documents.DocumentPanelFactory;
+import org.chancery.console.form.SuggestionProvider;
 import org.chancery.console.inbox.TaskPanelFactory;
 import org.chancery.console.pattern.NewServiceFactory;
 import org.chancery.console.privacy.ErasureFormatter;
@@ -28,6 +30,7 @@ import org.chancery.console.sla.SlaPanelFactory;
 import org.chancery.console.web.LogKeyFile;
 import org.chancery.console.workbench.WorkbenchContext;
 import org.chancery.engine.api.account.MandateService;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.node.ShardedEngine;
@@ -110,8 +113,10 @@ class ConsoleConfiguration {
     }
 
     @Bean
-    ModelTextCache modelTextCache(Engine engine) {
-        return new ModelTextCache(engine);
+    ModelTextCache modelTextCache(Engine engine, ObjectProvider<SuggestionProvider> lookups) {
+        return new ModelTextCache(engine, (source, locale) -> EngineModules.withoutPending(lookups.stream().toList()).stream()
+                .flatMap(lookup -> lookup.listOptions(source, locale).entrySet().stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     @Bean

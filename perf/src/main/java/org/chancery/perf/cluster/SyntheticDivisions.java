@@ -1,6 +1,5 @@
 package org.chancery.perf.cluster;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ final class SyntheticDivisions {
         Map<String, String> demoData = new HashMap<>(registration.demoData());
         for (String division :
                 IntStream.range(1, count).mapToObj(SyntheticDivisions::forShard).toList()) {
-            files.replaceAll((name, file) -> addFormOption(division, file));
+            demoData.merge("districts.csv", "%1$s,%1$s,,2020-01-01\n".formatted(division), String::concat);
             demoData.merge("streets.csv", division + "/示范路,1,200,2020-01-01\n", String::concat);
         }
         List<ServiceBundle> services =
@@ -51,15 +50,5 @@ final class SyntheticDivisions {
         return new EngineConfig(
                         config.nodeId(), config.database(), config.clock(), services, config.checks(), config.runJobs())
                 .withDataDirectory(config.dataDirectory().orElseThrow());
-    }
-
-    /** Inserts the division before the default one in every form that offers it. */
-    private static byte[] addFormOption(String division, byte[] file) {
-        String defaultOption = "\"value\": \"" + RegistrationWorkload.DIVISION + "\"";
-        return new String(file, StandardCharsets.UTF_8)
-                .replace(
-                        defaultOption,
-                        "\"value\": \"%1$s\", \"label\": \"%1$s\"}, {%2$s".formatted(division, defaultOption))
-                .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,11 +1,16 @@
 package org.chancery.perf.gate;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.chancery.audit.conformance.ConformanceService;
+import org.chancery.engine.api.bundle.ServiceBundle;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.EngineConfig;
@@ -55,9 +60,18 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
                 "engine-1",
                 database,
                 CLOCK,
-                List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, china)),
+                List.of(withoutConfirmations(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, china))),
                 StandardFieldChecks.all(CLOCK::instant, china),
                 Boolean.getBoolean(JOBS_PROPERTY));
+    }
+
+    /** The workload's people have no accounts, so they count as having confirmed, like a verified sole founder. */
+    private static ServiceBundle withoutConfirmations(ServiceBundle registration) {
+        Map<String, byte[]> files = new HashMap<>(registration.resources());
+        String model = new String(files.get("est.bpmn"), UTF_8).replace("count(pendingPersons) = 0", "true");
+        files.put("est.bpmn", model.getBytes(UTF_8));
+        return new ServiceBundle(registration.name(), files, Map.of(), registration.calendar(), registration.scenarios())
+                .withDemoData(registration.demoData());
     }
 
     @Override

@@ -85,7 +85,7 @@ class BusinessRegistrationBrowserIT {
         assertThat(founder.locator(".error-summary")).containsText("企业名称：请填写此项");
 
         fillCompany(form, COMPANY).submit();
-        assertThat(founder.locator(".error-summary")).containsText("身份证件号码：请填写此项");
+        assertThat(founder.locator(".error-summary")).containsText("手机号：请填写此项");
 
         fillPeople(form, "650102199003074517").submit(); // wrong check digit
         assertThat(founder.locator(".error-summary")).containsText("校验");
@@ -114,6 +114,7 @@ class BusinessRegistrationBrowserIT {
                 .next()
                 .choose("division", "乌鲁木齐市天山区")
                 .text("address", "示范路88号")
+                .attach("premisesProof")
                 .next();
     }
 
@@ -132,6 +133,8 @@ class BusinessRegistrationBrowserIT {
                 .tick("小规模纳税人")
                 .text("staffExpected", "12")
                 .choose("bankChoice", "中国工商银行")
+                .next()
+                .attach("articles")
                 .next();
     }
 

@@ -221,9 +221,9 @@ class CaseAndTaskPagesIT {
         assertThat(summary).containsText("Business scopeSoftware development, Retail of daily goods");
         assertThat(summary).not().containsText("Outcome of the check"); // a restricted fact, for registrars only
         assertThat(summary).containsText("Decision on registrationGrant");
-        assertThat(summary).containsText("Name of the legal representative李云杉");
+        assertThat(summary).containsText("Name of the legal representative陈思远");
         assertThat(summary.locator(".hint")).containsText("Identity document number of the legal representative");
-        Assertions.assertThat(page.content()).doesNotContain("430102198809120125", "13800000000", "kept in the office");
+        Assertions.assertThat(page.content()).doesNotContain(RegistrationCaseFixture.FOUNDER_NUMBER, "13800000000", "kept in the office");
         assertThat(page.locator(".task-changes")).hasCount(0);
         assertOnScreen(page, ".form-panel > .primary");
         screens.screenshot(page, "task-long-form");

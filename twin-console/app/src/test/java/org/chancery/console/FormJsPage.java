@@ -4,7 +4,9 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Fills in a submittable form-js form as a user would. Fields are identified by key, options by their label. */
@@ -27,6 +29,13 @@ final class FormJsPage {
 
     FormJsPage texts(Map<String, String> values) {
         values.forEach(this::text);
+        return this;
+    }
+
+    /** Chooses a small PDF in a file field. */
+    FormJsPage attach(String key) {
+        page.locator(".form-panel chancery-form input[id*='c-" + key + "']")
+                .setInputFiles(new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
         return this;
     }
 

@@ -18,6 +18,14 @@ public record RegistrationCaseFixture(String number) {
 
     public static final String COMPANY = "乌鲁木齐天山云杉生态软件与数据技术开发服务有限责任公司";
 
+    /** The identity with which the demo's founder is verified. */
+    public static final String FOUNDER_NAME = "陈思远";
+
+    public static final String FOUNDER_NUMBER = "650102199003074516";
+
+    /** What a registrar enters when people have confirmed at the counter. */
+    public static final Map<String, Object> CONFIRMATION = Map.of("witnessResult", "confirmed", "signedConfirmations", "signed.pdf");
+
     /** The values that the six departments enter after the registrar, by user name. */
     public static final Map<String, Map<String, Object>> APPROVALS = Map.of(
             "seal", Map.of("sealOutcome", "approve", "sealNumber", "6501020031842"),
@@ -36,7 +44,7 @@ public record RegistrationCaseFixture(String number) {
             "fund", Map.of("hpfOutcome", "approve", "hpfNumber", "201000584312"),
             "bank", Map.of("bankOutcome", "approve", "bankNumber", "YY-2026-0417"));
 
-    /** Returns the founder's application form; all people and companies are fictitious. */
+    /** Returns the founder's application form. It names nobody else, so nobody has to confirm it. */
     public static Map<String, Object> application(String company) {
         return Map.ofEntries(
                 Map.entry("companyName", company),
@@ -49,29 +57,12 @@ public record RegistrationCaseFixture(String number) {
                 Map.entry("staffExpected", 8),
                 Map.entry("taxpayerClass", "small"),
                 Map.entry("bankChoice", "icbc"),
-                Map.entry("legalRepName", "李云杉"),
-                Map.entry("legalRepId", "430102198809120125"),
-                Map.entry("agentName", "王经办"),
-                Map.entry("agentId", "650102199003074516"),
-                Map.entry("agentPhone", "13800000000"),
-                Map.entry(
-                        "naturalShareholders",
-                        List.of(Map.of(
-                                "shareholderName",
-                                "李云杉",
-                                "shareholderId",
-                                "430102198809120125",
-                                "shareholderShare",
-                                "60"))),
-                Map.entry(
-                        "corporateShareholders",
-                        List.of(Map.of(
-                                "corporateName",
-                                "天山示范投资有限公司",
-                                "corporateCode",
-                                "91650100MA7WK3TX0N",
-                                "corporateShare",
-                                "40"))));
+                Map.entry("legalRepName", FOUNDER_NAME),
+Map.entry("legalRepId", FOUNDER_NUMBER),
+Map.entry("agentName", FOUNDER_NAME),
+Map.entry("agentId", FOUNDER_NUMBER),
+Map.entry("agentPhone", "13800000000"),
+Map.entry("naturalShareholders", List.of(Map.of("shareholderName", FOUNDER_NAME, "shareholderId", FOUNDER_NUMBER, "shareholderShare", "100"))));
     }
 
     /** Creates a registered case that the bank has rejected and must remedy; the other five tasks are still open. */
@@ -95,6 +86,11 @@ public record RegistrationCaseFixture(String number) {
                 number,
                 Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "住所证明与申请不符"));
         return new RegistrationCaseFixture(number);
+    }
+
+    /** Confirms the people whom an application names besides its verified applicant, as the second registrar. */
+    public static void confirmAtCounter(ConsoleFixture console, String number) {
+        complete(console, "registrar2", number, CONFIRMATION);
     }
 
     /** Deploys a version whose cases go to the shard of their jurisdiction. */

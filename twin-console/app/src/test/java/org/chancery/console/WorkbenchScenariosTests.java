@@ -169,11 +169,11 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         Locator citizen = page.locator("#recorder chancery-form input[id*=c-legalRepId]");
         continueTo(page, 4);
         citizen.fill("430102198809120126");
-        continueTo(page, 7);
+        continueTo(page, 8);
         page.locator(".form-panel > .primary").click();
         assertThat(page.locator("#recorder .error-summary li")).hasCount(1); // only the engine knows the check digit
         citizen.fill("430102198809120125");
-        continueTo(page, 7);
+        continueTo(page, 8);
         page.locator(".form-panel > .primary").click();
         assertThat(text).containsText("promised by 2026-11-24 18:00");
         assertThat(page.locator(".trial-screen .case-head")).containsText("乌鲁木齐云杉软件有限公司");

@@ -43,6 +43,8 @@ class PlainOperatonTest {
                         Map.of(),
                         "readDate",
                         Map.of("checkedOn", LocalDate.of(2026, 11, 23)),
+                        "compareIdentity",
+                        Map.of("applicantVerified", true),
                         "findEntry",
                         Map.of(),
                         "createEntry",

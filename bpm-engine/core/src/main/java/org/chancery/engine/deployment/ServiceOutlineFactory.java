@@ -64,10 +64,12 @@ final class ServiceOutlineFactory {
                 new Field(
                         field.readOnly() ? Source.COMPUTED : author,
                         field.result(),
-                        field.kind() == FormField.Kind.NUMBER),
+                        field.kind() == FormField.Kind.NUMBER,
+ field.lookup().filter(_ -> field.kind() == FormField.Kind.CHOICE).map(FormField.Lookup::source)),
                 (one, other) -> new Field(
                         Collections.min(List.of(one.source(), other.source())),
                         one.result() || other.result(),
-                        one.number() || other.number()));
+                        one.number() || other.number(),
+ one.optionSource().or(other::optionSource)));
     }
 }

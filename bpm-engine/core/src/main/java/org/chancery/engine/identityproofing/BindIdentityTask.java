@@ -31,8 +31,8 @@ record BindIdentityTask(String identityField, Optional<String> nameField) implem
     /** Matches the groups whose members may check identity documents. */
     private static final String IDENTITY_GROUP = "(.+-)?identity";
 
-    private static final Property IDENTITY_FIELD = Property.required("identityField", TemplateProperties.VARIABLE);
-    private static final Property NAME_FIELD = Property.required("nameField", TemplateProperties.VARIABLE);
+    static final Property IDENTITY_FIELD = Property.required("identityField", TemplateProperties.VARIABLE);
+    static final Property NAME_FIELD = Property.required("nameField", TemplateProperties.VARIABLE);
 
     static final List<TaskTemplate> TEMPLATES = List.of(
             new TaskTemplate(

@@ -1,6 +1,7 @@
 package org.chancery.engine.identityproofing;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.IdentityBindingService;
@@ -43,7 +44,7 @@ public final class IdentityProofingModule implements TemplateExtension, Scenario
 
     @Override
     public List<TaskTemplate> taskTemplates() {
-        return BindIdentityTask.TEMPLATES;
+        return Stream.concat(BindIdentityTask.TEMPLATES.stream(), Stream.of(CompareIdentityTask.TEMPLATE)).toList();
     }
 
     @Override

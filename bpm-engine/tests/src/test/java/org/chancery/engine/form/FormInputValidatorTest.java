@@ -145,6 +145,23 @@ class FormInputValidatorTest {
     }
 
     @Test
+    void sharesInSeveralListsMustReachTheirTotalTogether() throws Exception {
+        FormSchema form = FormSchema.parse("""
+                {"id": "shares", "components": [
+                  {"type": "dynamiclist", "path": "people", "components": [
+                    {"type": "number", "key": "share", "properties": {"total": "100"}}]},
+                  {"type": "dynamiclist", "path": "firms", "components": [
+                    {"type": "number", "key": "stake", "properties": {"total": "100"}}]}]}""");
+        List<?> people = List.of(Map.of("share", "33.33"), Map.of("share", 33.33));
+
+        assertThat(input.validate(form, Map.of("people", people, "firms", List.of(Map.of("stake", "33.34")))))
+                .containsKeys("people", "firms");
+        assertThatThrownBy(() -> input.validate(form, Map.of("people", people)))
+                .isInstanceOfSatisfying(InvalidInput.class, rejection -> assertThat(rejection.problems())
+                        .containsExactly(new Problem("people[1].share", "field.total", Map.of("sum", new BigDecimal("66.66"), "total", new BigDecimal("100")))));
+    }
+
+    @Test
     void requiredBoxHasToBeTicked() throws Exception {
         FormSchema form = FormSchema.parse(
                 FORM.replace("\"key\":\"agreed\"", "\"key\":\"agreed\",\"validate\":{\"required\":true}"));

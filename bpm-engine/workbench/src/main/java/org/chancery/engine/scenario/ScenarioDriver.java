@@ -44,6 +44,7 @@ public final class ScenarioDriver {
     private final ScenarioIdentities identities;
     private final List<ScenarioCase> cases = new ArrayList<>();
     private int current = -1;
+    private boolean leftUnverified;
 
     public ScenarioDriver(ScenarioEnvironment environment) {
         this.environment = environment;
@@ -71,6 +72,7 @@ public final class ScenarioDriver {
     /** @param identifier empty to leave the applicant with an account that is not verified */
     void verifyApplicant(String identifier) {
         identities.verifyApplicant(identifier);
+        leftUnverified = identifier.isEmpty();
     }
 
     /** Returns the case that scenario lines refer to. */
@@ -163,7 +165,8 @@ public final class ScenarioDriver {
     }
 
     private boolean needsIdentity(String definitionId) {
-        return environment.models().outline(definitionId).assurance().needsIdentity();
+        return environment.models().outline(definitionId).assurance().needsIdentity()
+                || !leftUnverified && environment.models().diagram(definitionId).contains("${compareIdentity}");
     }
 
     private ModelService.Service findService(String service) {

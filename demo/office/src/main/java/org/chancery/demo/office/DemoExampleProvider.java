@@ -2,9 +2,11 @@ package org.chancery.demo.office;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.chancery.console.form.AccountPrefill;
 import org.chancery.console.form.FormExampleProvider;
 import org.chancery.engine.api.account.UserAccount;
@@ -49,9 +51,19 @@ class DemoExampleProvider implements FormExampleProvider {
                 .orElse(Map.of()));
         UserAccount user = AccountPrefill.currentAccount(engine);
         if (!user.profile().verifiedIdentifier().isEmpty()) {
-            AccountPrefill.fill(schema, AccountPrefill.valuesOf(user)).forEach(values::replace);
+            AccountPrefill.fill(schema, AccountPrefill.valuesOf(user)).forEach((key, own) -> values.computeIfPresent(key, (_, example) -> withOwn(example, own)));
         }
         return values;
+    }
+
+    /** In a list, the user's own values replace only those of the first row. */
+    private static Object withOwn(Object example, Object own) {
+        if (example instanceof List<?> rows && !rows.isEmpty() && own instanceof List<?> ownRows) {
+            Map<Object, Object> first = new HashMap<>((Map<?, ?>) rows.getFirst());
+            first.putAll((Map<?, ?>) ownRows.getFirst());
+            return Stream.concat(Stream.of(first), rows.stream().skip(1)).toList();
+        }
+        return own;
     }
 
     /** Varies the scenarios, so that each example has a name and numbers of its own. Those of the plan come first. */

@@ -67,7 +67,7 @@ class ApplicationWizardIT {
         field(page, "registeredCapital").press("Enter");
 
         assertThat(page.locator(".error-summary li")).hasCount(3);
-        assertThat(page.locator(".error-summary")).containsText("乌鲁木齐云杉软件有限公司");
+        assertThat(page.locator(".error-summary")).containsText("示范市云杉软件有限公司");
         assertThat(page.locator(".fjs-form-field-error").last()).containsText("1000000.00");
         screens.check(page, "apply-errors", language);
 
@@ -120,10 +120,10 @@ class ApplicationWizardIT {
     @Test
     void reviewOfAnIncompleteApplicationLeadsToItsFirstProblem() {
         Page page = open("en");
-        page.navigate("apply/form/est?step=7");
+        page.navigate("apply/form/est?step=8");
 
         assertThat(page.locator(".error-summary")).containsText("Company name");
-        assertThat(page.locator(".step-head")).containsText("Step 1 of 7");
+        assertThat(page.locator(".step-head")).containsText("Step 1 of 8");
     }
 
     @ParameterizedTest

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.chancery.console.ConsoleFixture;
@@ -70,18 +72,17 @@ class LicenceJourneyIT {
                 .type("registeredCapital", "1000000")
                 .next();
         user.tick(page.getByLabel(scope)).next();
-        user.chooseFirst("division").type("address", "示范路88号").next();
-        user.type("legalRepName", "陈思远").type("legalRepId", IDENTITY_NUMBER);
+        user.chooseFirst("division").type("address", "示范路88号").attach("premisesProof").next();
+        assertThat(page.locator("input[id*=c-legalRepId]")).hasValue(IDENTITY_NUMBER);
         assertThat(page.locator(".known-facts")).containsText(IDENTITY_NUMBER);
         user.type("agentPhone", "13800138000").next();
-        user.type("shareholderName", "陈思远")
-                .type("shareholderId", IDENTITY_NUMBER)
-                .type("shareholderShare", "100")
+        user.type("shareholderShare", "100")
                 .next();
         user.tick(page.locator("input[id*=c-taxpayerClass]").first())
                 .type("staffExpected", "3")
                 .chooseFirst("bankChoice")
                 .next();
+        user.attach("articles").next();
         user.press(".wizard > .primary");
         String number = page.locator(".confirmation .case-number").textContent();
 
@@ -156,6 +157,13 @@ class LicenceJourneyIT {
         User type(String key, String text) {
             activate(page.locator("input[id*=c-" + key + "]"), "End");
             page.keyboard().insertText(text);
+            return this;
+        }
+
+        User attach(String key) {
+            interactions++;
+            page.locator("input[id*=c-" + key + "]")
+                    .setInputFiles(new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
             return this;
         }
 

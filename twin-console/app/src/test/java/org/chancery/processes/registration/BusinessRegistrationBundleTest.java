@@ -58,8 +58,12 @@ class BusinessRegistrationBundleTest {
     }
 
     private Properties texts(String language) throws IOException {
+        return texts("est", language);
+    }
+
+    private Properties texts(String process, String language) throws IOException {
         Properties texts = new Properties();
-        texts.load(new StringReader(text("est_" + language + ".properties")));
+        texts.load(new StringReader(text(process + "_" + language + ".properties")));
         return texts;
     }
 
@@ -113,9 +117,9 @@ class BusinessRegistrationBundleTest {
 
     @Test
     void everyFieldAndOptionHasATextAndAPrivacySetting() throws IOException {
-        Properties english = texts("en");
         for (String file : bundle.resources().keySet()) {
             if (file.endsWith(".form")) {
+                Properties english = texts(file.replaceFirst("(est(-change|-close)?).*", "$1"), "en");
                 JsonNode form = JSON.readTree(bundle.resources().get(file));
                 assertThat(form.path("id").asString()).isEqualTo(file.replace(".form", ""));
                 assertFieldsDescribed(form, file, english);
@@ -173,6 +177,7 @@ class BusinessRegistrationBundleTest {
         assertThat(privacies.entrySet().stream()
                         .filter(entry -> entry.getValue().contains("personal"))
                         .filter(entry -> !entry.getKey().endsWith("Note"))
+                        .filter(entry -> !entry.getKey().matches("person[1-5](Name|Id)"))
                         .map(Map.Entry::getKey))
                 .containsExactlyInAnyOrder(
                         "legalRepName",
@@ -186,9 +191,9 @@ class BusinessRegistrationBundleTest {
                         "naturalShareholders",
                         "shareholderName",
                         "shareholderId",
-                        "shareholderShare");
+                        "shareholderShare", "directors", "directorName", "directorId", "unconfirmedPersons", "registeredRepName", "registeredRepId", "registeredShareholders", "registeredDirectors", "articles", "corporateProof", "creditorNotice", "noticeProof", "preLicenceProof", "resolution", "signedConfirmations", "transferAgreement", "undertaking");
         assertThat(privacies.entrySet().stream().filter(entry -> entry.getKey().endsWith("Note")))
-                .hasSize(14)
+                .hasSize(16)
                 .allMatch(entry -> entry.getValue().equals(Set.of("personal")));
         assertThat(privacies.values()).as("a field is the same in every form").allMatch(set -> set.size() == 1);
     }
@@ -204,9 +209,12 @@ class BusinessRegistrationBundleTest {
         }
         assertThat(subjects.remove("legalRep")).containsExactlyInAnyOrder("legalRepName", "legalRepId", "legalRepBorn");
         assertThat(subjects.remove("agent")).containsExactlyInAnyOrder("agentName", "agentId", "agentPhone");
-        assertThat(subjects.remove("each")).containsExactly("naturalShareholders");
-        assertThat(subjects.remove("notes")).hasSize(14).allMatch(field -> field.endsWith("Note"));
-        assertThat(subjects.remove("applicant")).containsExactly("premisesProof");
+        assertThat(subjects.remove("each")).containsExactly("directors", "naturalShareholders");
+        for (String party : List.of("person1", "person2", "person3", "person4", "person5")) {
+            assertThat(subjects.remove(party)).containsExactly(party + "Id", party + "Name");
+        }
+        assertThat(subjects.remove("notes")).hasSize(16).allMatch(field -> field.endsWith("Note"));
+        assertThat(subjects.remove("applicant")).containsExactlyInAnyOrder("premisesProof", "articles", "corporateProof", "creditorNotice", "noticeProof", "preLicenceProof", "resolution", "signedConfirmations", "transferAgreement", "undertaking");
         assertThat(subjects).isEmpty();
     }
 

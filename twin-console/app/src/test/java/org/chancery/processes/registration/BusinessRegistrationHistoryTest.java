@@ -11,6 +11,7 @@ import java.util.Set;
 import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestEngines;
 import org.chancery.processes.ShippedPacks;
 import org.chancery.processes.StandardFieldChecks;
@@ -29,6 +30,7 @@ class BusinessRegistrationHistoryTest {
                 CLOCK,
                 List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal)),
                 StandardFieldChecks.all(CLOCK, legal))) {
+            TestActors.verify(engine, FOUNDER, RegistrationCaseFixture.FOUNDER_NAME, RegistrationCaseFixture.FOUNDER_NUMBER);
             engine.cases().start(FOUNDER, "est", RegistrationCaseFixture.application("云杉有限公司"), "once");
             complete(engine, "amr", Map.of("registrarDecision", "grant"));
             complete(engine, "tax", RegistrationCaseFixture.APPROVALS.get("tax"));

@@ -28,6 +28,7 @@ import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.TestActors;
 import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.engine.node.EngineNode;
 import org.chancery.processes.ShippedPacks;
@@ -69,6 +70,8 @@ abstract class BusinessRegistrationSlaFixture {
         ledger = new InMemoryLedger();
         keys = new InMemorySubjectKeyStore();
         start("first");
+        Map<String, Object> usual = ScenarioEngineFixture.defaultApplication();
+        TestActors.verify(engine, FOUNDER, (String) usual.get("agentName"), (String) usual.get("agentId"));
     }
 
     static void start(String node) {

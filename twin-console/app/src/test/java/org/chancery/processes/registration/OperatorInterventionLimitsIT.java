@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.audit.conformance.ConformanceFinding;
+import org.chancery.console.RegistrationCaseFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.admin.ProcessAdminService;
@@ -102,7 +103,9 @@ class OperatorInterventionLimitsIT {
     void licensedCaseIsNotReviewedAgain() {
         Map<String, Object> barred = new HashMap<>(ScenarioEngineFixture.defaultApplication());
         barred.put("legalRepId", "650103197805120016");
+        barred.put("confirmWay", "counter");
         fixture.submit(barred);
+        fixture.complete("amr#2", "witness", RegistrationCaseFixture.CONFIRMATION);
         fixture.complete("amr", "register", Map.of("registrarDecision", "grant"));
         fixture.complete("amr", "reviewRefusal", Map.of("reviewDecision", "overrule", "reviewNote", "限制已解除"));
         fixture.complete("amr", "register", Map.of("registrarDecision", "grant"));

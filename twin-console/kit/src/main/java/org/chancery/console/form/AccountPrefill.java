@@ -1,6 +1,7 @@
 package org.chancery.console.form;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class AccountPrefill {
 
     public static final String NAME = "name";
+
+    /** Sources for a field that is usually about the user, but may name someone else. */
+    private static final Map<String, String> SUGGESTED = Map.of("suggestedName", NAME, "suggestedIdentifier", "identifier");
 
     private AccountPrefill() {}
 
@@ -79,8 +83,8 @@ public final class AccountPrefill {
 
     private static void fill(JsonNode parent, Map<String, String> known, Map<String, Object> values) {
         for (JsonNode component : parent.path("components")) {
-            String value =
-                    known.getOrDefault(component.at("/properties/fromAccount").asString(""), "");
+            String source = component.at("/properties/fromAccount").asString("");
+            String value = known.getOrDefault(SUGGESTED.getOrDefault(source, source), "");
             if (!value.isEmpty()) {
                 boolean lacksCountry =
                         component.at("/validate/validationType").asString("").equals("phone") && !value.startsWith("+");
@@ -88,6 +92,12 @@ public final class AccountPrefill {
             }
             if (component.path("type").asString("").equals("group")) {
                 fill(component, known, values);
+            } else if (component.path("type").asString("").equals("dynamiclist")) {
+                Map<String, Object> firstRow = new HashMap<>();
+                fill(component, known, firstRow);
+                if (!firstRow.isEmpty()) {
+                    values.put(component.path("path").asString(""), List.of(firstRow));
+                }
             }
         }
     }

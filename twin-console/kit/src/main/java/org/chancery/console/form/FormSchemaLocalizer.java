@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Applies a model's texts to its form-js schema. */
@@ -105,6 +106,9 @@ public final class FormSchemaLocalizer {
         example(component)
                 .ifPresent(example -> component.withObjectProperty("properties").put("example", example));
         putIfPresent(component, "text", texts.get("text." + component.path("id").asString("")));
+        if (component.at("/properties/lookup").isString() && component.path("type").asString("").equals("select")) {
+            addOptions(component, "option." + key + ".", texts);
+        }
         for (JsonNode option : component.path("values")) {
             if (option instanceof ObjectNode choice) {
                 putIfPresent(
@@ -112,6 +116,20 @@ public final class FormSchemaLocalizer {
                         "label",
                         texts.get("option." + key + "." + choice.path("value").asString("")));
             }
+        }
+    }
+
+    /** Offers the entries of a lookup. Where they are unknown, as in a sandbox, the user types the key. */
+    private static void addOptions(ObjectNode choice, String prefix, Map<String, String> texts) {
+        ArrayNode options = choice.putArray("values");
+        texts.keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .sorted()
+                .forEach(key -> options.addObject().put("value", key.substring(prefix.length())));
+        if (options.isEmpty()) {
+            choice.put("type", "textfield").remove("values");
+        } else {
+            choice.withObjectProperty("properties").remove("lookup");
         }
     }
 

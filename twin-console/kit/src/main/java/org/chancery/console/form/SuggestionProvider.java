@@ -24,6 +24,11 @@ public interface SuggestionProvider {
         return List.of();
     }
 
+    /** Returns the name of every entry by its key, if anyone may read the source. They are the options of a choice. */
+    default Map<String, String> listOptions(String source, Locale locale) {
+        return Map.of();
+    }
+
     /** @param columns the values that the form may copy into other fields, as JSON types */
     record Suggestion(String key, String description, Map<String, Object> columns) {}
 }

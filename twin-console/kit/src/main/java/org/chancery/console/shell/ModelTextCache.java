@@ -1,22 +1,34 @@
 package org.chancery.console.shell;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.chancery.engine.api.model.DecisionModel;
 import org.chancery.engine.api.model.ModelDescriptions;
 import org.chancery.engine.api.model.ServiceOutline;
 import org.chancery.engine.api.node.Engine;
 
-/** Caches the texts of deployed models by language. Deployed versions are immutable, so each is read once. */
+/**
+ * Caches the texts of deployed models by language. Deployed versions are immutable, so each is read once. Only the names
+ * of options that come from a lookup are read again, when they are ten seconds old.
+ */
 public final class ModelTextCache {
 
+    private static final long OPTIONS_NANOS = 10_000_000_000L;
+
+    /** @param readAt as given by {@link System#nanoTime}; empty if the texts never change */
+    private record Texts(Map<String, String> byKey, OptionalLong readAt) {}
+
     private final Supplier<ModelDescriptions> models;
-    private final Map<String, Map<String, String>> cache = new ConcurrentHashMap<>();
+    private final BiFunction<String, Locale, Map<String, String>> options;
+    private final Map<String, Texts> cache = new ConcurrentHashMap<>();
 
     private final Map<String, List<DecisionModel>> decisions = new ConcurrentHashMap<>();
     private final Map<String, BpmnElementNames> diagrams = new ConcurrentHashMap<>();
@@ -24,18 +36,43 @@ public final class ModelTextCache {
     private final Map<String, ServiceOutline> outlines = new ConcurrentHashMap<>();
 
     public ModelTextCache(Engine engine) {
+        this(engine, (_, _) -> Map.of());
+    }
+
+    /** @param options returns the names of a lookup's entries by their keys */
+    public ModelTextCache(Engine engine, BiFunction<String, Locale, Map<String, String>> options) {
         this.models = () -> engine.models();
+        this.options = options;
     }
 
     /** Creates a cache for the models of a sandbox, whose ids mean something else on the node. */
     public ModelTextCache(ModelDescriptions sandbox) {
         this.models = () -> sandbox;
+        this.options = (_, _) -> Map.of();
     }
 
     public Map<String, String> get(String definitionId, Locale locale) {
-        String tag = languageTag(locale);
-        return cache.computeIfAbsent(
-                tag + ' ' + definitionId, key -> models.get().texts(definitionId, tag));
+        String key = languageTag(locale) + ' ' + definitionId;
+        Texts texts = cache.get(key);
+        if (texts == null || texts.readAt().stream().anyMatch(at -> System.nanoTime() - at > OPTIONS_NANOS)) {
+            texts = read(definitionId, locale);
+            cache.put(key, texts);
+        }
+        return texts.byKey();
+    }
+
+    private Texts read(String definitionId, Locale locale) {
+        Map<String, String> texts = new HashMap<>(models.get().texts(definitionId, languageTag(locale)));
+        boolean changing = true;
+        try {
+            Map<String, ServiceOutline.Field> fields = outline(definitionId).fields();
+            fields.forEach((key, field) -> field.optionSource().ifPresent(source -> options.apply(source, locale)
+                    .forEach((value, name) -> texts.put("option." + key + "." + value, name))));
+            changing = fields.values().stream().anyMatch(field -> field.optionSource().isPresent());
+        } catch (RuntimeException unreadable) {
+            // A broken model or a closed register must not break every list that names the service. Keys are shown instead.
+        }
+        return new Texts(Map.copyOf(texts), changing ? OptionalLong.of(System.nanoTime()) : OptionalLong.empty());
     }
 
     /** Returns the id of a process's latest version. Not cached, because a release changes it. */

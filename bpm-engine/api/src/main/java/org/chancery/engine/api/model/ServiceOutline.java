@@ -39,8 +39,11 @@ public record ServiceOutline(
             List<String> decisions,
             boolean optional) {}
 
-    /** @param result whether everyone who works on the case sees it */
-    public record Field(Source source, boolean result, boolean number) {}
+    /**
+     * @param result whether everyone who works on the case sees it
+     * @param optionSource for a choice, the lookup whose entries are its options
+     */
+    public record Field(Source source, boolean result, boolean number, Optional<String> optionSource) {}
 
     /** Where a value comes from. If several apply, the first counts. */
     public enum Source {

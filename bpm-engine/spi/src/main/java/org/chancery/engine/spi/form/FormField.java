@@ -152,6 +152,7 @@ public record FormField(
      * @param required whether a value is always required
      * @param requiredIf the choice that makes a value required
      * @param decimals the maximum number of decimal places
+     * @param total for a number in a list, the sum that it must reach with all other such numbers of the form
      * @param format {@code email}, {@code phone}, {@link #FILE}, or anything else for free text
      * @param hiddenIf the conditions of the field and its groups; a hidden field counts as empty and is not required
      */
@@ -164,6 +165,7 @@ public record FormField(
             Optional<BigDecimal> min,
             Optional<BigDecimal> max,
             OptionalInt decimals,
+            Optional<BigDecimal> total,
             String format,
             DateLimits dates,
             List<CompiledExpression> hiddenIf) {}
@@ -188,6 +190,7 @@ public record FormField(
                 Optional.empty(),
                 Optional.empty(),
                 OptionalInt.empty(),
+                Optional.empty(),
                 "",
                 DateLimits.NONE,
                 List.of());

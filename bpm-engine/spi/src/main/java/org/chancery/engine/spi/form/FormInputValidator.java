@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -152,10 +153,34 @@ public final class FormInputValidator {
         Map<String, Object> values = validateFields(
                 form.fields(), entered, new ShownValues(new HashMap<>(stored), new AtomicLong()), "", problems);
         problems.removeAll(excused);
+        findWrongTotal(form, values, problems).ifPresent(problems::add);
         if (!problems.isEmpty()) {
             throw new InvalidInput(problems);
         }
         return values;
+    }
+
+    /** Adds up the numbers that have a total, once their lists are valid. A wrong sum is reported at the last of them. */
+    private static Optional<Problem> findWrongTotal(FormSchema form, Map<String, Object> values, List<Problem> problems) {
+        BigDecimal sum = BigDecimal.ZERO;
+        Optional<Problem> wrong = Optional.empty();
+        for (FormField list : form.fields()) {
+            for (FormField part : list.items().stream().filter(item -> item.limits().total().isPresent()).toList()) {
+                if (problems.stream().anyMatch(problem -> problem.field().split("\\[", 2)[0].equals(list.key()))) {
+                    return Optional.empty();
+                }
+                BigDecimal total = part.limits().total().orElseThrow();
+                List<?> rows = (List<?>) values.getOrDefault(list.key(), List.of());
+                for (int i = 0; i < rows.size(); i++) {
+                    sum = sum.add(new BigDecimal(Objects.toString(((Map<?, ?>) rows.get(i)).get(part.key()), "0")));
+                    String name = list.key() + "[" + i + "]." + part.key();
+                    wrong = sum.compareTo(total) == 0
+                            ? Optional.empty()
+                            : Optional.of(new Problem(name, "field.total", Map.of("sum", sum, "total", total)));
+                }
+            }
+        }
+        return wrong;
     }
 
     /** Validates one field on its own, as if it were shown. Returns {@code null} for an empty value. */
@@ -418,13 +443,13 @@ public final class FormInputValidator {
         }
     }
 
-    private static Optional<Object> convertChoice(FormField field, String name, Object raw, List<Problem> problems) {
+    private Optional<Object> convertChoice(FormField field, String name, Object raw, List<Problem> problems) {
         String chosen =
                 raw instanceof Number || raw instanceof Boolean ? raw.toString() : raw instanceof String s ? s : "";
         boolean allowed = field.options().isEmpty()
                 ? chosen.length() <= MAX_TEXT_LENGTH
                 : field.options().contains(chosen);
-        return allowed && !chosen.isEmpty() && isStorable(chosen)
+        return allowed && !chosen.isEmpty() && isStorable(chosen) && field.lookup().stream().allMatch(lookup -> lookups.test(lookup.source(), chosen))
                 ? Optional.of(chosen)
                 : reject(problems, problem(name, "field.option"));
     }

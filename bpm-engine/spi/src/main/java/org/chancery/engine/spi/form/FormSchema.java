@@ -237,7 +237,7 @@ public record FormSchema(String id, List<FormField> fields) {
         if (source.isEmpty() && mappings.isEmpty()) {
             return Optional.empty();
         }
-        if (source.isEmpty() || kind != FormField.Kind.TEXT) {
+        if (source.isEmpty() || kind != FormField.Kind.TEXT && kind != FormField.Kind.CHOICE) {
             throw new MalformedException("form.lookup", key);
         }
         Map<String, String> prefill = new TreeMap<>();
@@ -420,6 +420,7 @@ public record FormSchema(String id, List<FormField> fields) {
                     parseNumber(validate.path("min")),
                     parseNumber(validate.path("max")),
                     parseLength(component.path("decimalDigits")),
+                    parseNumber(component.at("/properties/total")),
                     component.path("type").asString("").equals("filepicker")
                             ? FormField.FILE
                             : validate.path("validationType").asString(""),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.console.form.SuggestionProvider;
@@ -27,6 +28,7 @@ record RegisterSuggestionProvider(Engine engine, ModelTextCache texts, MessageBu
         implements SuggestionProvider {
 
     private static final int MAX_SUGGESTIONS = 20;
+    private static final int MAX_OPTIONS = 1_000;
 
     @Override
     public List<Suggestion> suggest(Actor user, String register, String prefix) {
@@ -59,6 +61,23 @@ record RegisterSuggestionProvider(Engine engine, ModelTextCache texts, MessageBu
                 .filter(holding -> source.equals(HoldingService.LOOKUP + holding.register()))
                 .map(holding -> new Suggestion(holding.key(), describe(holding, locale), Map.of()))
                 .toList();
+    }
+
+    @Override
+    public Map<String, String> listOptions(String register, Locale locale) {
+        RegisterService registers = engine.service(RegisterService.class);
+        String key = registers.get(RegisterService.ANONYMOUS, register).declaration().key();
+        String preferred = locale.getLanguage().equals("en") ? "nameEn" : "name";
+        Map<String, String> names = new HashMap<>();
+        for (Optional<String> after = Optional.of(""); after.isPresent() && names.size() < MAX_OPTIONS; ) {
+            RegisterService.Page page = registers.search(RegisterService.ANONYMOUS, register, key, "", after.get());
+            for (Entry entry : page.entries().stream().filter(found -> !found.closed()).toList()) {
+                Object name = entry.values().getOrDefault("name", entry.key());
+                names.put(entry.key(), CaseValues.toText(entry.values().getOrDefault(preferred, name)));
+            }
+            after = page.next();
+        }
+        return names;
     }
 
     /** Returns the title, with the balance or else the key. */
