@@ -119,7 +119,7 @@ class BusinessRegistrationBundleTest {
     void everyFieldAndOptionHasATextAndAPrivacySetting() throws IOException {
         for (String file : bundle.resources().keySet()) {
             if (file.endsWith(".form")) {
-                Properties english = texts(file.replaceFirst("(est(-change|-close)?).*", "$1"), "en");
+                Properties english = texts(file.replaceFirst("(est|registration-[a-z]+).*", "$1"), "en");
                 JsonNode form = JSON.readTree(bundle.resources().get(file));
                 assertThat(form.path("id").asString()).isEqualTo(file.replace(".form", ""));
                 assertFieldsDescribed(form, file, english);

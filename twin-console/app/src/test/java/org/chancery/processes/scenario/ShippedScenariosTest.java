@@ -58,7 +58,7 @@ class ShippedScenariosTest {
 
     @Test
     void clerkWhoAppliesAtTheCounterDoesNotConfirmForTheFounder() {
-        Actor clerk = new Actor("p-counter", "office", Set.of(Actor.Role.CLERK), Set.of("counter"));
+        Actor clerk = TestActors.person("p-counter", "amr", Actor.Role.CLERK, "amr-counter");
 
         String number = engine.cases().startOnBehalf(clerk, founder(), "est", RegistrationCaseFixture.application("代办有限公司"), "counter");
 
