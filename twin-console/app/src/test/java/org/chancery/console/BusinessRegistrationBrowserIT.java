@@ -112,7 +112,7 @@ class BusinessRegistrationBrowserIT {
                 .next()
                 .tick("软件开发")
                 .next()
-                .choose("division", "乌鲁木齐市天山区")
+                .text("division", "650102") // without the screens of registers, the form asks for keys
                 .text("address", "示范路88号")
                 .attach("premisesProof")
                 .next();
@@ -132,7 +132,7 @@ class BusinessRegistrationBrowserIT {
                 .next()
                 .tick("小规模纳税人")
                 .text("staffExpected", "12")
-                .choose("bankChoice", "中国工商银行")
+                .text("bankChoice", "icbc")
                 .next()
                 .attach("articles")
                 .next();
