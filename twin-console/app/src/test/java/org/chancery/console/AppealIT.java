@@ -96,7 +96,7 @@ class AppealIT {
         screens.screenshot(reviewer, "appeal-task");
         reviewer.locator(".appeal-origin a").click();
         assertThat(reviewer.locator(".case-outcome")).containsText("住所证明与申请不符");
-        assertThat(reviewer.locator(".case-papers")).containsText("陈思远");
+        assertThat(reviewer.locator(".case-papers")).containsText(RegistrationCaseFixture.FOUNDER_NAME);
         RegistrationCaseFixture.complete(
                 console, "reviewer", appeal.number(), Map.of("ruling", "uphold", "ground", "The lease is valid."));
 

@@ -221,7 +221,7 @@ class CaseAndTaskPagesIT {
         assertThat(summary).containsText("Business scopeSoftware development, Retail of daily goods");
         assertThat(summary).not().containsText("Outcome of the check"); // a restricted fact, for registrars only
         assertThat(summary).containsText("Decision on registrationGrant");
-        assertThat(summary).containsText("Name of the legal representative陈思远");
+        assertThat(summary).containsText("Name of the legal representativeChen Siyuan");
         assertThat(summary.locator(".hint")).containsText("Identity document number of the legal representative");
         Assertions.assertThat(page.content()).doesNotContain(RegistrationCaseFixture.FOUNDER_NUMBER, "13800000000", "kept in the office");
         assertThat(page.locator(".task-changes")).hasCount(0);

@@ -19,7 +19,7 @@ public record RegistrationCaseFixture(String number) {
     public static final String COMPANY = "乌鲁木齐天山云杉生态软件与数据技术开发服务有限责任公司";
 
     /** The identity with which the demo's founder is verified. */
-    public static final String FOUNDER_NAME = "陈思远";
+    public static final String FOUNDER_NAME = "Chen Siyuan";
 
     public static final String FOUNDER_NUMBER = "650102199003074516";
 

@@ -7,6 +7,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -147,6 +149,11 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         assertThat(value).isEqualTo("4301");
     }
 
+    private static void choosePdf(Page page, String key) {
+        page.locator("#recorder input[id*=c-" + key + "]")
+                .setInputFiles(new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
+    }
+
     private static void continueTo(Page page, int step) {
         Locator position = page.locator(".step-head .caption");
         while (!position.textContent().startsWith("Step " + step)) {
@@ -167,8 +174,12 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         assertThat(text).containsText("it is 2026-11-23 08:30");
         assertThat(page.locator("#recorder chancery-form input").first()).hasValue("乌鲁木齐云杉软件有限公司");
         Locator citizen = page.locator("#recorder chancery-form input[id*=c-legalRepId]");
+        continueTo(page, 3);
+        choosePdf(page, "premisesProof");
         continueTo(page, 4);
         citizen.fill("430102198809120126");
+        continueTo(page, 7);
+        choosePdf(page, "articles");
         continueTo(page, 8);
         page.locator(".form-panel > .primary").click();
         assertThat(page.locator("#recorder .error-summary li")).hasCount(1); // only the engine knows the check digit

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.chancery.console.BrowserRetry;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
@@ -114,6 +115,7 @@ class ApplicationWizardIT {
         page.goForward();
         assertThat(page.locator(".answers")).containsText("250,000.00");
         page.reload();
+        chooseFilesAgain(page);
         assertThat(page.locator(".answers")).containsText("250,000.00");
     }
 
@@ -143,10 +145,12 @@ class ApplicationWizardIT {
         second.locator("#fill-example").click();
         second.locator(".answers section").first().waitFor();
         second.locator("#save-draft").click();
+        second.locator(".wizard .notice-note").waitFor(); // files are not saved
+        second.locator("#save-draft").click();
         for (Page device : List.of(second, first)) {
             device.waitForURL("**/cases");
             device.navigate("apply/form/est"); // opens where it was saved
-            device.locator(".answers section").first().waitFor();
+            chooseFilesAgain(device);
         }
         assertThat(send(second)).isEqualTo(send(first));
 
@@ -200,11 +204,26 @@ class ApplicationWizardIT {
         page.reload();
         assertThat(page.getByText("Choose your files again")).isVisible();
 
-        chooseLease(page);
+        chooseFilesAgain(page);
         page.route("**/VAADIN/dynamic/resource/**", unanswered -> {});
         BrowserRetry.until(page, () -> proceed(page), page.locator(".wizard .notice-note"));
         page.reload();
         assertThat(page.locator(".confirmation")).isVisible();
+    }
+
+    /** Answers the review's request for the required documents, which neither a draft nor a reload keeps. */
+    private static void chooseFilesAgain(Page page) {
+        assertThat(page.locator(".error-summary")).containsText(Pattern.compile("Lease|住所使用证明"));
+        field(page, "premisesProof").setInputFiles(new FilePayload("lease.pdf", "application/pdf", PDF));
+        Locator position = page.locator(".step-head .caption");
+        for (int step = 3; step < 7; step++) {
+            String before = position.textContent();
+            proceed(page);
+            assertThat(position).not().hasText(before);
+        }
+        field(page, "articles").setInputFiles(new FilePayload("articles.pdf", "application/pdf", PDF));
+        proceed(page);
+        page.locator(".answers section").first().waitFor();
     }
 
     private static void chooseLease(Page page) {
