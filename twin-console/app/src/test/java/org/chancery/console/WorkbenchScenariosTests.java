@@ -74,7 +74,7 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         page.locator(".scenario-help summary").click();
         screens.check(page, "scenarios", "zh-CN");
 
-        page.locator("#coverage chancery-diagram").evaluate("diagram => diagram.dataset.replaced = ''");
+        page.locator("#coverage chancery-diagram").first().evaluate("diagram => diagram.dataset.replaced = ''");
         page.locator("#coverage-of").selectOption("barred.scenario");
         assertThat(page.locator("#coverage [data-replaced]")).hasCount(0);
         assertShown(page, report.results().getLast().reached());
