@@ -341,7 +341,8 @@ class EndpointAuthorizationIT {
     }
 
     private static String submit(Actor applicant, String representative) {
-        String number = engine.cases().start(applicant, "est", form(representative), UUID.randomUUID().toString());
+        String number = engine.cases()
+                .start(applicant, "est", form(representative), UUID.randomUUID().toString());
         engine.tasks().complete(actor("registrar2"), taskOf(number), RegistrationCaseFixture.CONFIRMATION);
         return number;
     }

@@ -114,9 +114,13 @@ class ConsoleConfiguration {
 
     @Bean
     ModelTextCache modelTextCache(Engine engine, ObjectProvider<SuggestionProvider> lookups) {
-        return new ModelTextCache(engine, (source, locale) -> EngineModules.withoutPending(lookups.stream().toList()).stream()
-                .flatMap(lookup -> lookup.listOptions(source, locale).entrySet().stream())
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+        return new ModelTextCache(
+                engine,
+                (source, locale) -> EngineModules.withoutPending(
+                                lookups.stream().toList())
+                        .stream()
+                        .flatMap(lookup -> lookup.listOptions(source, locale).entrySet().stream())
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     @Bean

@@ -70,7 +70,8 @@ public record EngineVariant(String name, CaseService cases, UserTaskService task
         Map<String, byte[]> files = new HashMap<>(registration.resources());
         String model = new String(files.get("est.bpmn"), UTF_8).replace("count(pendingPersons) = 0", "true");
         files.put("est.bpmn", model.getBytes(UTF_8));
-        return new ServiceBundle(registration.name(), files, Map.of(), registration.calendar(), registration.scenarios())
+        return new ServiceBundle(
+                        registration.name(), files, Map.of(), registration.calendar(), registration.scenarios())
                 .withDemoData(registration.demoData());
     }
 

@@ -223,7 +223,8 @@ class CaseAndTaskPagesIT {
         assertThat(summary).containsText("Decision on registrationGrant");
         assertThat(summary).containsText("Name of the legal representativeChen Siyuan");
         assertThat(summary.locator(".hint")).containsText("Identity document number of the legal representative");
-        Assertions.assertThat(page.content()).doesNotContain(RegistrationCaseFixture.FOUNDER_NUMBER, "13800000000", "kept in the office");
+        Assertions.assertThat(page.content())
+                .doesNotContain(RegistrationCaseFixture.FOUNDER_NUMBER, "13800000000", "kept in the office");
         assertThat(page.locator(".task-changes")).hasCount(0);
         assertOnScreen(page, ".form-panel > .primary");
         screens.screenshot(page, "task-long-form");

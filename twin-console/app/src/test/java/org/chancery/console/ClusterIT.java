@@ -131,7 +131,14 @@ class ClusterIT {
         System.out.printf("ClusterIT: the page was back within %.1f s%n", (System.nanoTime() - killed) / 1e9);
         screenshot(atLeader, "failover-2-back");
         FormJsPage restored = new FormJsPage(atLeader); // a browser does not keep files across a reload
-        restored.attach("premisesProof").next().next().next().next().attach("articles").review().submit();
+        restored.attach("premisesProof")
+                .next()
+                .next()
+                .next()
+                .next()
+                .attach("articles")
+                .review()
+                .submit();
         awaitSubmitted(atLeader);
         screenshot(atLeader, "failover-3-filed");
     }

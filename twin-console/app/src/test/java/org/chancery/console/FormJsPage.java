@@ -35,7 +35,8 @@ final class FormJsPage {
     /** Chooses a small PDF in a file field. */
     FormJsPage attach(String key) {
         page.locator(".form-panel chancery-form input[id*='c-" + key + "']")
-                .setInputFiles(new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
+                .setInputFiles(
+                        new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
         return this;
     }
 

@@ -335,7 +335,12 @@ class ObservabilityIT {
         String metrics = get("/actuator/prometheus", "Authorization", token()).body();
         assertThat(List.of(log, metrics))
                 .allSatisfy(actual -> assertThat(actual)
-                        .doesNotContain(registrar.personId(), "王敏", RegistrationCaseFixture.FOUNDER_NAME, RegistrationCaseFixture.FOUNDER_NUMBER, "13800000000"));
+                        .doesNotContain(
+                                registrar.personId(),
+                                "王敏",
+                                RegistrationCaseFixture.FOUNDER_NAME,
+                                RegistrationCaseFixture.FOUNDER_NUMBER,
+                                "13800000000"));
         assertThat(metrics).as("no address of a single task or case").doesNotContain(task, "EST-");
         assertThat(lines)
                 .filteredOn(line -> line.contains(TRACE))

@@ -24,7 +24,8 @@ public record RegistrationCaseFixture(String number) {
     public static final String FOUNDER_NUMBER = "650102199003074516";
 
     /** What a registrar enters when people have confirmed at the counter. */
-    public static final Map<String, Object> CONFIRMATION = Map.of("witnessResult", "confirmed", "signedConfirmations", "signed.pdf");
+    public static final Map<String, Object> CONFIRMATION =
+            Map.of("witnessResult", "confirmed", "signedConfirmations", "signed.pdf");
 
     /** The values that the six departments enter after the registrar, by user name. */
     public static final Map<String, Map<String, Object>> APPROVALS = Map.of(
@@ -58,11 +59,19 @@ public record RegistrationCaseFixture(String number) {
                 Map.entry("taxpayerClass", "small"),
                 Map.entry("bankChoice", "icbc"),
                 Map.entry("legalRepName", FOUNDER_NAME),
-Map.entry("legalRepId", FOUNDER_NUMBER),
-Map.entry("agentName", FOUNDER_NAME),
-Map.entry("agentId", FOUNDER_NUMBER),
-Map.entry("agentPhone", "13800000000"),
-Map.entry("naturalShareholders", List.of(Map.of("shareholderName", FOUNDER_NAME, "shareholderId", FOUNDER_NUMBER, "shareholderShare", "100"))));
+                Map.entry("legalRepId", FOUNDER_NUMBER),
+                Map.entry("agentName", FOUNDER_NAME),
+                Map.entry("agentId", FOUNDER_NUMBER),
+                Map.entry("agentPhone", "13800000000"),
+                Map.entry(
+                        "naturalShareholders",
+                        List.of(Map.of(
+                                "shareholderName",
+                                FOUNDER_NAME,
+                                "shareholderId",
+                                FOUNDER_NUMBER,
+                                "shareholderShare",
+                                "100"))));
     }
 
     /** Creates a registered case that the bank has rejected and must remedy; the other five tasks are still open. */

@@ -63,7 +63,9 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
                 engine.service(ModelCheckService.class).check(analyst, files());
         assertThat(List.of(checked.errors(), checked.warnings(), checked.exceptions()))
                 .allMatch(List::isEmpty);
-        assertThat(checked.publications()).map(finding -> finding.resource()).containsExactlyInAnyOrder("banks.register", "districts.register", "streets.register");
+        assertThat(checked.publications())
+                .map(finding -> finding.resource())
+                .containsExactlyInAnyOrder("banks.register", "districts.register", "streets.register");
         String origin = page.url().substring(0, page.url().indexOf("/workbench"));
         assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));
     }

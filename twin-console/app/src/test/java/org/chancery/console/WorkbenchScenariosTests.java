@@ -151,7 +151,8 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
 
     private static void choosePdf(Page page, String key) {
         page.locator("#recorder input[id*=c-" + key + "]")
-                .setInputFiles(new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
+                .setInputFiles(
+                        new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
     }
 
     private static void continueTo(Page page, int step) {

@@ -65,11 +65,13 @@ final class ServiceOutlineFactory {
                         field.readOnly() ? Source.COMPUTED : author,
                         field.result(),
                         field.kind() == FormField.Kind.NUMBER,
- field.lookup().filter(_ -> field.kind() == FormField.Kind.CHOICE).map(FormField.Lookup::source)),
+                        field.lookup()
+                                .filter(_ -> field.kind() == FormField.Kind.CHOICE)
+                                .map(FormField.Lookup::source)),
                 (one, other) -> new Field(
                         Collections.min(List.of(one.source(), other.source())),
                         one.result() || other.result(),
                         one.number() || other.number(),
- one.optionSource().or(other::optionSource)));
+                        one.optionSource().or(other::optionSource)));
     }
 }

@@ -27,7 +27,8 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param ofParty empty for the applicant
  * @param verifiedIn the variable for the answer; without one, a mismatch rejects the command
  */
-record CompareIdentityTask(String identityField, String nameField, Optional<String> ofParty, Optional<String> verifiedIn)
+record CompareIdentityTask(
+        String identityField, String nameField, Optional<String> ofParty, Optional<String> verifiedIn)
         implements TemplateTask {
 
     private static final Property OF_PARTY = Property.optional("ofParty", TemplateProperties.VARIABLE);
@@ -49,8 +50,12 @@ record CompareIdentityTask(String identityField, String nameField, Optional<Stri
         boolean verified = findPerson(context)
                 .filter(_ -> ActorContext.current().map(Actor::actsInPerson).orElse(true))
                 .map(new AssurancePolicy(context.shard(), context::now)::findProfile)
-                .filter(profile -> context.personalField(identityField).filter(profile::hasIdentifier).isPresent())
-                .filter(profile -> context.personalField(nameField).filter(profile::hasName).isPresent())
+                .filter(profile -> context.personalField(identityField)
+                        .filter(profile::hasIdentifier)
+                        .isPresent())
+                .filter(profile -> context.personalField(nameField)
+                        .filter(profile::hasName)
+                        .isPresent())
                 .isPresent();
         if (verifiedIn.isPresent()) {
             context.setVariable(verifiedIn.get(), verified);
@@ -64,7 +69,10 @@ record CompareIdentityTask(String identityField, String nameField, Optional<Stri
         String number = context.caseNumber();
         return ofParty.isPresent()
                 ? ofParty.map(transaction.parties().findJoined(number)::get)
-                : transaction.cases().findByNumber(number).map(CaseEntity::applicant)
+                : transaction
+                        .cases()
+                        .findByNumber(number)
+                        .map(CaseEntity::applicant)
                         .filter(_ -> transaction.cases().findFiler(number).isEmpty());
     }
 

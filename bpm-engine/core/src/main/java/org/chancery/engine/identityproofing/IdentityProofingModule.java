@@ -44,7 +44,8 @@ public final class IdentityProofingModule implements TemplateExtension, Scenario
 
     @Override
     public List<TaskTemplate> taskTemplates() {
-        return Stream.concat(BindIdentityTask.TEMPLATES.stream(), Stream.of(CompareIdentityTask.TEMPLATE)).toList();
+        return Stream.concat(BindIdentityTask.TEMPLATES.stream(), Stream.of(CompareIdentityTask.TEMPLATE))
+                .toList();
     }
 
     @Override

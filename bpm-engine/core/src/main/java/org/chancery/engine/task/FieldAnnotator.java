@@ -81,9 +81,11 @@ record FieldAnnotator(LocalShard shard, DeploymentResourceCache files) {
     }
 
     private static Optional<String> findSource(FormField field) {
-        return field.aids().showEntry().or(() -> field.lookup()
-                .filter(_ -> field.kind() != FormField.Kind.CHOICE) // its option already has the name
-                .map(FormField.Lookup::source));
+        return field.aids()
+                .showEntry()
+                .or(() -> field.lookup()
+                        .filter(_ -> field.kind() != FormField.Kind.CHOICE) // its option already has the name
+                        .map(FormField.Lookup::source));
     }
 
     private Optional<FieldAnnotation.Entry> describe(Connection connection, String process, String source, String key) {

@@ -157,8 +157,13 @@ class FormInputValidatorTest {
         assertThat(input.validate(form, Map.of("people", people, "firms", List.of(Map.of("stake", "33.34")))))
                 .containsKeys("people", "firms");
         assertThatThrownBy(() -> input.validate(form, Map.of("people", people)))
-                .isInstanceOfSatisfying(InvalidInput.class, rejection -> assertThat(rejection.problems())
-                        .containsExactly(new Problem("people[1].share", "field.total", Map.of("sum", new BigDecimal("66.66"), "total", new BigDecimal("100")))));
+                .isInstanceOfSatisfying(
+                        InvalidInput.class,
+                        rejection -> assertThat(rejection.problems())
+                                .containsExactly(new Problem(
+                                        "people[1].share",
+                                        "field.total",
+                                        Map.of("sum", new BigDecimal("66.66"), "total", new BigDecimal("100")))));
     }
 
     @Test

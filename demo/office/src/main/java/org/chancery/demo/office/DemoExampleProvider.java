@@ -51,7 +51,8 @@ class DemoExampleProvider implements FormExampleProvider {
                 .orElse(Map.of()));
         UserAccount user = AccountPrefill.currentAccount(engine);
         if (!user.profile().verifiedIdentifier().isEmpty()) {
-            AccountPrefill.fill(schema, AccountPrefill.valuesOf(user)).forEach((key, own) -> values.computeIfPresent(key, (_, example) -> withOwn(example, own)));
+            AccountPrefill.fill(schema, AccountPrefill.valuesOf(user))
+                    .forEach((key, own) -> values.computeIfPresent(key, (_, example) -> withOwn(example, own)));
         }
         return values;
     }

@@ -72,12 +72,14 @@ class LicenceJourneyIT {
                 .type("registeredCapital", "1000000")
                 .next();
         user.tick(page.getByLabel(scope)).next();
-        user.chooseFirst("division").type("address", "示范路88号").attach("premisesProof").next();
+        user.chooseFirst("division")
+                .type("address", "示范路88号")
+                .attach("premisesProof")
+                .next();
         assertThat(page.locator("input[id*=c-legalRepId]")).hasValue(IDENTITY_NUMBER);
         assertThat(page.locator(".known-facts")).containsText(IDENTITY_NUMBER);
         user.type("agentPhone", "13800138000").next();
-        user.type("shareholderShare", "100")
-                .next();
+        user.type("shareholderShare", "100").next();
         user.tick(page.locator("input[id*=c-taxpayerClass]").first())
                 .type("staffExpected", "3")
                 .chooseFirst("bankChoice")
@@ -163,7 +165,8 @@ class LicenceJourneyIT {
         User attach(String key) {
             interactions++;
             page.locator("input[id*=c-" + key + "]")
-                    .setInputFiles(new FilePayload(key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
+                    .setInputFiles(new FilePayload(
+                            key + ".pdf", "application/pdf", "%PDF-1.7".getBytes(StandardCharsets.UTF_8)));
             return this;
         }
 

@@ -191,7 +191,24 @@ class BusinessRegistrationBundleTest {
                         "naturalShareholders",
                         "shareholderName",
                         "shareholderId",
-                        "shareholderShare", "directors", "directorName", "directorId", "unconfirmedPersons", "registeredRepName", "registeredRepId", "registeredShareholders", "registeredDirectors", "articles", "corporateProof", "creditorNotice", "noticeProof", "preLicenceProof", "resolution", "signedConfirmations", "transferAgreement", "undertaking");
+                        "shareholderShare",
+                        "directors",
+                        "directorName",
+                        "directorId",
+                        "unconfirmedPersons",
+                        "registeredRepName",
+                        "registeredRepId",
+                        "registeredShareholders",
+                        "registeredDirectors",
+                        "articles",
+                        "corporateProof",
+                        "creditorNotice",
+                        "noticeProof",
+                        "preLicenceProof",
+                        "resolution",
+                        "signedConfirmations",
+                        "transferAgreement",
+                        "undertaking");
         assertThat(privacies.entrySet().stream().filter(entry -> entry.getKey().endsWith("Note")))
                 .hasSize(16)
                 .allMatch(entry -> entry.getValue().equals(Set.of("personal")));
@@ -214,7 +231,18 @@ class BusinessRegistrationBundleTest {
             assertThat(subjects.remove(party)).containsExactly(party + "Id", party + "Name");
         }
         assertThat(subjects.remove("notes")).hasSize(16).allMatch(field -> field.endsWith("Note"));
-        assertThat(subjects.remove("applicant")).containsExactlyInAnyOrder("premisesProof", "articles", "corporateProof", "creditorNotice", "noticeProof", "preLicenceProof", "resolution", "signedConfirmations", "transferAgreement", "undertaking");
+        assertThat(subjects.remove("applicant"))
+                .containsExactlyInAnyOrder(
+                        "premisesProof",
+                        "articles",
+                        "corporateProof",
+                        "creditorNotice",
+                        "noticeProof",
+                        "preLicenceProof",
+                        "resolution",
+                        "signedConfirmations",
+                        "transferAgreement",
+                        "undertaking");
         assertThat(subjects).isEmpty();
     }
 

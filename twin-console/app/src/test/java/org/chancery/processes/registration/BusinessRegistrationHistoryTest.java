@@ -30,7 +30,8 @@ class BusinessRegistrationHistoryTest {
                 CLOCK,
                 List.of(ShippedPacks.demoBundle(ShippedPacks.BUSINESS_REGISTRATION, legal)),
                 StandardFieldChecks.all(CLOCK, legal))) {
-            TestActors.verify(engine, FOUNDER, RegistrationCaseFixture.FOUNDER_NAME, RegistrationCaseFixture.FOUNDER_NUMBER);
+            TestActors.verify(
+                    engine, FOUNDER, RegistrationCaseFixture.FOUNDER_NAME, RegistrationCaseFixture.FOUNDER_NUMBER);
             engine.cases().start(FOUNDER, "est", RegistrationCaseFixture.application("云杉有限公司"), "once");
             complete(engine, "amr", Map.of("registrarDecision", "grant"));
             complete(engine, "tax", RegistrationCaseFixture.APPROVALS.get("tax"));

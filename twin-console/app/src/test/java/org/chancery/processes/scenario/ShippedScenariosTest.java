@@ -60,7 +60,8 @@ class ShippedScenariosTest {
     void clerkWhoAppliesAtTheCounterDoesNotConfirmForTheFounder() {
         Actor clerk = TestActors.person("p-counter", "amr", Actor.Role.CLERK, "amr-counter");
 
-        String number = engine.cases().startOnBehalf(clerk, founder(), "est", RegistrationCaseFixture.application("代办有限公司"), "counter");
+        String number = engine.cases()
+                .startOnBehalf(clerk, founder(), "est", RegistrationCaseFixture.application("代办有限公司"), "counter");
 
         assertThat(engine.cases().view(founder(), number).tokens()).contains("witness");
     }
@@ -73,16 +74,30 @@ class ShippedScenariosTest {
         String number = engine.cases().start(founder(), "est", form, "impostor");
         Actor impostor = new Actor("p-impostor", Actor.PUBLIC, Set.of(Actor.Role.APPLICANT), Set.of());
         PartyService parties = engine.service(PartyService.class);
-        parties.join(impostor, number, parties.list(founder(), number).getFirst().invitation().orElseThrow());
+        parties.join(
+                impostor,
+                number,
+                parties.list(founder(), number).getFirst().invitation().orElseThrow());
         String task = engine.tasks().inbox(impostor, number).getFirst().id();
 
-        assertThatThrownBy(() -> engine.tasks().complete(impostor, task, Map.of("person1Name", "何雨桐", "person1Id", "650102199208154026", "person1Answer", "confirm")))
+        assertThatThrownBy(() -> engine.tasks()
+                        .complete(
+                                impostor,
+                                task,
+                                Map.of(
+                                        "person1Name",
+                                        "何雨桐",
+                                        "person1Id",
+                                        "650102199208154026",
+                                        "person1Answer",
+                                        "confirm")))
                 .hasMessageContaining(AssuranceRequirement.UNVERIFIED);
     }
 
     private static Actor founder() {
         Actor founder = new Actor("p-founder", Actor.PUBLIC, Set.of(Actor.Role.APPLICANT), Set.of());
-        TestActors.verify(engine, founder, RegistrationCaseFixture.FOUNDER_NAME, RegistrationCaseFixture.FOUNDER_NUMBER);
+        TestActors.verify(
+                engine, founder, RegistrationCaseFixture.FOUNDER_NAME, RegistrationCaseFixture.FOUNDER_NUMBER);
         return founder;
     }
 

@@ -20,7 +20,8 @@ public final class AccountPrefill {
     public static final String NAME = "name";
 
     /** Sources for a field that is usually about the user, but may name someone else. */
-    private static final Map<String, String> SUGGESTED = Map.of("suggestedName", NAME, "suggestedIdentifier", "identifier");
+    private static final Map<String, String> SUGGESTED =
+            Map.of("suggestedName", NAME, "suggestedIdentifier", "identifier");
 
     private AccountPrefill() {}
 

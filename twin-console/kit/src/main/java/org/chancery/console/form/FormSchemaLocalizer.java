@@ -106,7 +106,8 @@ public final class FormSchemaLocalizer {
         example(component)
                 .ifPresent(example -> component.withObjectProperty("properties").put("example", example));
         putIfPresent(component, "text", texts.get("text." + component.path("id").asString("")));
-        if (component.at("/properties/lookup").isString() && component.path("type").asString("").equals("select")) {
+        if (component.at("/properties/lookup").isString()
+                && component.path("type").asString("").equals("select")) {
             addOptions(component, "option." + key + ".", texts);
         }
         for (JsonNode option : component.path("values")) {

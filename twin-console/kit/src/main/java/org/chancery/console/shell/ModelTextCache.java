@@ -66,11 +66,14 @@ public final class ModelTextCache {
         boolean changing = true;
         try {
             Map<String, ServiceOutline.Field> fields = outline(definitionId).fields();
-            fields.forEach((key, field) -> field.optionSource().ifPresent(source -> options.apply(source, locale)
-                    .forEach((value, name) -> texts.put("option." + key + "." + value, name))));
-            changing = fields.values().stream().anyMatch(field -> field.optionSource().isPresent());
+            fields.forEach((key, field) -> field.optionSource()
+                    .ifPresent(source -> options.apply(source, locale)
+                            .forEach((value, name) -> texts.put("option." + key + "." + value, name))));
+            changing = fields.values().stream()
+                    .anyMatch(field -> field.optionSource().isPresent());
         } catch (RuntimeException unreadable) {
-            // A broken model or a closed register must not break every list that names the service. Keys are shown instead.
+            // A broken model or a closed register must not break every list that names the service. Keys are shown
+            // instead.
         }
         return new Texts(Map.copyOf(texts), changing ? OptionalLong.of(System.nanoTime()) : OptionalLong.empty());
     }

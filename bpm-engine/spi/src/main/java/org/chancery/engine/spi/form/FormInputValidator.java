@@ -161,12 +161,16 @@ public final class FormInputValidator {
     }
 
     /** Adds up the numbers that have a total, once their lists are valid. A wrong sum is reported at the last of them. */
-    private static Optional<Problem> findWrongTotal(FormSchema form, Map<String, Object> values, List<Problem> problems) {
+    private static Optional<Problem> findWrongTotal(
+            FormSchema form, Map<String, Object> values, List<Problem> problems) {
         BigDecimal sum = BigDecimal.ZERO;
         Optional<Problem> wrong = Optional.empty();
         for (FormField list : form.fields()) {
-            for (FormField part : list.items().stream().filter(item -> item.limits().total().isPresent()).toList()) {
-                if (problems.stream().anyMatch(problem -> problem.field().split("\\[", 2)[0].equals(list.key()))) {
+            for (FormField part : list.items().stream()
+                    .filter(item -> item.limits().total().isPresent())
+                    .toList()) {
+                if (problems.stream()
+                        .anyMatch(problem -> problem.field().split("\\[", 2)[0].equals(list.key()))) {
                     return Optional.empty();
                 }
                 BigDecimal total = part.limits().total().orElseThrow();
@@ -449,7 +453,10 @@ public final class FormInputValidator {
         boolean allowed = field.options().isEmpty()
                 ? chosen.length() <= MAX_TEXT_LENGTH
                 : field.options().contains(chosen);
-        return allowed && !chosen.isEmpty() && isStorable(chosen) && field.lookup().stream().allMatch(lookup -> lookups.test(lookup.source(), chosen))
+        return allowed
+                        && !chosen.isEmpty()
+                        && isStorable(chosen)
+                        && field.lookup().stream().allMatch(lookup -> lookups.test(lookup.source(), chosen))
                 ? Optional.of(chosen)
                 : reject(problems, problem(name, "field.option"));
     }

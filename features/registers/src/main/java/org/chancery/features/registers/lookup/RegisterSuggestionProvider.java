@@ -66,12 +66,14 @@ record RegisterSuggestionProvider(Engine engine, ModelTextCache texts, MessageBu
     @Override
     public Map<String, String> listOptions(String register, Locale locale) {
         RegisterService registers = engine.service(RegisterService.class);
-        String key = registers.get(RegisterService.ANONYMOUS, register).declaration().key();
+        String key =
+                registers.get(RegisterService.ANONYMOUS, register).declaration().key();
         String preferred = locale.getLanguage().equals("en") ? "nameEn" : "name";
         Map<String, String> names = new HashMap<>();
         for (Optional<String> after = Optional.of(""); after.isPresent() && names.size() < MAX_OPTIONS; ) {
             RegisterService.Page page = registers.search(RegisterService.ANONYMOUS, register, key, "", after.get());
-            for (Entry entry : page.entries().stream().filter(found -> !found.closed()).toList()) {
+            for (Entry entry :
+                    page.entries().stream().filter(found -> !found.closed()).toList()) {
                 Object name = entry.values().getOrDefault("name", entry.key());
                 names.put(entry.key(), CaseValues.toText(entry.values().getOrDefault(preferred, name)));
             }
