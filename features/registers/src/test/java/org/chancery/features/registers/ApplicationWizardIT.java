@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.chancery.console.BrowserRetry;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
@@ -67,7 +68,7 @@ class ApplicationWizardIT {
         field(page, "registeredCapital").press("Enter");
 
         assertThat(page.locator(".error-summary li")).hasCount(3);
-        assertThat(page.locator(".error-summary")).containsText("乌鲁木齐云杉软件有限公司");
+        assertThat(page.locator(".error-summary")).containsText("示范市云杉软件有限公司");
         assertThat(page.locator(".fjs-form-field-error").last()).containsText("1000000.00");
         screens.check(page, "apply-errors", language);
 
@@ -114,16 +115,17 @@ class ApplicationWizardIT {
         page.goForward();
         assertThat(page.locator(".answers")).containsText("250,000.00");
         page.reload();
+        chooseFilesAgain(page);
         assertThat(page.locator(".answers")).containsText("250,000.00");
     }
 
     @Test
     void reviewOfAnIncompleteApplicationLeadsToItsFirstProblem() {
         Page page = open("en");
-        page.navigate("apply/form/est?step=7");
+        page.navigate("apply/form/est?step=8");
 
         assertThat(page.locator(".error-summary")).containsText("Company name");
-        assertThat(page.locator(".step-head")).containsText("Step 1 of 7");
+        assertThat(page.locator(".step-head")).containsText("Step 1 of 8");
     }
 
     @ParameterizedTest
@@ -143,10 +145,12 @@ class ApplicationWizardIT {
         second.locator("#fill-example").click();
         second.locator(".answers section").first().waitFor();
         second.locator("#save-draft").click();
+        second.locator(".wizard .notice-note").waitFor(); // files are not saved
+        second.locator("#save-draft").click();
         for (Page device : List.of(second, first)) {
             device.waitForURL("**/cases");
             device.navigate("apply/form/est"); // opens where it was saved
-            device.locator(".answers section").first().waitFor();
+            chooseFilesAgain(device);
         }
         assertThat(send(second)).isEqualTo(send(first));
 
@@ -200,11 +204,26 @@ class ApplicationWizardIT {
         page.reload();
         assertThat(page.getByText("Choose your files again")).isVisible();
 
-        chooseLease(page);
+        chooseFilesAgain(page);
         page.route("**/VAADIN/dynamic/resource/**", unanswered -> {});
         BrowserRetry.until(page, () -> proceed(page), page.locator(".wizard .notice-note"));
         page.reload();
         assertThat(page.locator(".confirmation")).isVisible();
+    }
+
+    /** Answers the review's request for the required documents, which neither a draft nor a reload keeps. */
+    private static void chooseFilesAgain(Page page) {
+        assertThat(page.locator(".error-summary")).containsText(Pattern.compile("Lease|住所使用证明"));
+        field(page, "premisesProof").setInputFiles(new FilePayload("lease.pdf", "application/pdf", PDF));
+        Locator position = page.locator(".step-head .caption");
+        for (int step = 3; step < 7; step++) {
+            String before = position.textContent();
+            proceed(page);
+            assertThat(position).not().hasText(before);
+        }
+        field(page, "articles").setInputFiles(new FilePayload("articles.pdf", "application/pdf", PDF));
+        proceed(page);
+        page.locator(".answers section").first().waitFor();
     }
 
     private static void chooseLease(Page page) {
