@@ -76,14 +76,39 @@ async function decrypt(item, keys, part, bytes) {
   return aesGcm('decrypt', await unseal(item, keys), nonce, associatedData(item, part), ciphertext);
 }
 
+/** Returns the SHA-256 of a file, as a record names it. */
+export const digest = async (bytes) => encode(await crypto.subtle.digest('SHA-256', bytes));
+
+/**
+ * Verifies a department's record, which is a JWS (RFC 7515), and that it belongs where the item is.
+ *
+ * @returns its claims, with the issuer's name as `issuer`; undefined if it is not valid
+ */
+export async function verifyRecord(token, item, issuers) {
+  const [header, payload, signature] = token.split('.');
+  const [{ alg, typ, kid }, claims] = [header, payload].map((part) => JSON.parse(new TextDecoder().decode(decode(part))));
+  const issuer = issuers.find(({ register, department }) => register === item.register && department === claims.iss);
+  const jwk = issuer?.keys.find((key) => key.kid === kid);
+  const belongs =
+    claims.register === item.register &&
+    claims.section === item.section &&
+    (!item.identifier || claims.sub === item.identifier.trim().toUpperCase());
+  if (alg !== 'ES256' || typ !== 'vault-record+jwt' || !jwk || !belongs) return undefined;
+  const key = await crypto.subtle.importKey('jwk', jwk, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['verify']);
+  const signed = utf8(`${header}.${payload}`);
+  const valid = await crypto.subtle.verify({ name: 'ECDSA', hash: 'SHA-256' }, key, decode(signature), signed);
+  return valid ? { ...claims, issuer: issuer.name } : undefined;
+}
+
 /**
  * Encrypts a new item for its owner.
  *
- * @param summary `{text}`, or `{name, type}` for a file
+ * @param summary `{text}`, `{name, type}` for a file, or `{token}` for a department's record
  * @param file its bytes, if any
+ * @param id that of a delivery, which the item replaces
  */
-export async function encryptItem(keys, register, section, summary, file) {
-  const item = { owner: keys.id, register, section, id: encode(random(16)) };
+export async function encryptItem(keys, register, section, summary, file, id = encode(random(16))) {
+  const item = { owner: keys.id, register, section, id };
   const contentKey = random(32);
   const encrypt = async (part, bytes) => {
     const nonce = random(NONCE_BYTES);

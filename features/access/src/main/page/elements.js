@@ -2,11 +2,13 @@ import {
   decryptFile,
   decryptSummary,
   deriveKeys,
+  digest,
   encryptItem,
   newCode,
   normalizeCode,
   sealFor,
   toBase64,
+  verifyRecord,
 } from './crypto.js';
 import { deleteKeys, findKeys, saveKeys } from './key-store.js';
 
@@ -56,7 +58,8 @@ class VaultPanel extends HTMLElement {
 
   async open(keys) {
     this.keys = keys;
-    await Promise.all(this.items.map((item) => item.show()));
+    const entries = [...this.items, ...this.querySelectorAll('chancery-vault-delivery')];
+    await Promise.all(entries.map((entry) => entry.show()));
     this.dataset.state = keys ? 'open' : 'locked';
   }
 
@@ -113,12 +116,22 @@ class VaultPanel extends HTMLElement {
     if (file?.size > Number(picker.dataset.maxBytes)) throw new Problem('too-large', picker);
     const [register, section] = select.value.split(' ');
     const summary = file ? { name: file.name, type: file.type } : { text };
-    const item = await encryptItem(this.keys, register, section, summary, await file?.arrayBuffer());
-    if (file) {
+    await this.store(await encryptItem(this.keys, register, section, summary, await file?.arrayBuffer()));
+  }
+
+  async accept(form) {
+    const element = form.closest('chancery-vault-delivery');
+    if (!element.record) throw new Problem('origin.invalid');
+    const { id, register, section } = element.item;
+    await this.store(await encryptItem(this.keys, register, section, element.summary, await element.readFile(), id));
+  }
+
+  async store(item) {
+    if (item.file) {
       const headers = { 'Content-Type': 'application/octet-stream', 'X-Filename': item.id };
       await request(this.dataset.upload, { method: 'POST', headers, body: item.file });
     }
-    await this.$server.store(item.id, register, section, item.summary, item.sealedKey, Boolean(file));
+    await this.$server.store(item.id, item.register, item.section, item.summary, item.sealedKey, Boolean(item.file));
   }
 
   /** Returns the content keys of the sections' items, sealed to a department, by item id. */
@@ -137,8 +150,9 @@ class VaultPanel extends HTMLElement {
     const vault = [];
     for (const element of this.items) {
       const { register, section, added, fileBytes } = element.item;
-      const content = fileBytes && element.summary ? toBase64(await element.readFile()) : undefined;
-      vault.push({ register, section, added, readable: Boolean(element.summary), ...element.summary, content });
+      const { name } = element.record ?? element.summary ?? {};
+      const content = fileBytes && element.summary ? toBase64(await element.fetchFile()) : undefined;
+      vault.push({ register, section, added, readable: Boolean(element.summary), ...element.summary, name, content });
     }
     save('my-data.json', JSON.stringify({ ...data, vault }, null, 2));
   }
@@ -146,7 +160,8 @@ class VaultPanel extends HTMLElement {
   async download(form) {
     const element = form.closest('chancery-vault-item');
     if (!element.summary) throw new Problem('unreadable');
-    save(element.summary.name, await element.readFile());
+    if (element.summary.token && !element.record) throw new Problem('origin.invalid');
+    save((element.record ?? element.summary).name, await element.readFile());
   }
 }
 
@@ -167,17 +182,55 @@ class VaultItem extends HTMLElement {
 
   async show() {
     const { keys, texts } = this.panel;
-    this.summary = keys && (await decryptSummary(this.item, keys).catch(() => undefined));
-    const text = this.summary?.text ?? this.summary?.name ?? texts.unreadable;
+    this.summary = keys && (await this.readSummary().catch(() => undefined));
+    const token = this.summary?.token;
+    const issuers = JSON.parse(this.panel.dataset.issuers);
+    this.record = token ? await verifyRecord(token, this.item, issuers).catch(() => undefined) : undefined;
+    // The owner could have written anything beside a token, so only its signed claims are shown.
+    const text = token ? this.record?.name : (this.summary?.text ?? this.summary?.name ?? texts.unreadable);
     this.querySelector('.vault-text').textContent = keys ? text : '';
+    this.dataset.origin = this.record ? 'sealed' : token ? 'invalid' : 'own';
+    this.querySelector('.vault-origin').textContent = this.summary ? this.describeOrigin() : '';
   }
 
-  async readFile() {
+  describeOrigin() {
+    const text = this.panel.texts[`origin.${this.dataset.origin}`];
+    if (!this.record) return text;
+    const language = document.documentElement.lang.replace(/^en$/, 'en-GB');
+    const timeZone = this.panel.dataset.zone.replace(/^Z$/, 'UTC');
+    const format = new Intl.DateTimeFormat(language, { dateStyle: 'long', timeZone });
+    return text.replace('%issuer', this.record.issuer).replace('%day', format.format(this.record.iat * 1000));
+  }
+
+  readSummary() {
+    return decryptSummary(this.item, this.panel.keys);
+  }
+
+  async fetchFile() {
     return decryptFile(this.item, this.panel.keys, await (await request(this.dataset.url)).arrayBuffer());
+  }
+
+  /** Refuses a file that is not the one that its record names. */
+  async readFile() {
+    const file = await this.fetchFile();
+    if (this.record && this.record.sha256 !== (await digest(file))) throw new Problem('file-changed');
+    return file;
+  }
+}
+
+/** Shows a department's record that is not in the vault yet, and so is not encrypted for it. */
+class VaultDelivery extends VaultItem {
+  async readSummary() {
+    return { token: this.item.token };
+  }
+
+  async fetchFile() {
+    return (await request(this.dataset.url)).arrayBuffer();
   }
 }
 
 if (!customElements.get('chancery-vault')) {
   customElements.define('chancery-vault', VaultPanel);
   customElements.define('chancery-vault-item', VaultItem);
+  customElements.define('chancery-vault-delivery', VaultDelivery);
 }

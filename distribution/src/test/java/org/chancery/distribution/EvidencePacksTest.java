@@ -24,6 +24,12 @@ class EvidencePacksTest {
         PackScenarioRunner.assertCovered(ShippedPacks.files(name));
     }
 
+    /** The rows of its access policy leave no trace. */
+    @Test
+    void vaultScenariosPassWithAWitnessAndReachEveryStep() {
+        PackScenarioRunner.assertCovered(ShippedPacks.files("data-vault"), "consented otherwise");
+    }
+
     @Test
     void saleIsRefundedOnlyIfTheBuyersKeyWasLostBeforeItSigned() {
         Map<String, String> files =

@@ -81,6 +81,8 @@ public record DocumentContentReader(
         return decryptLabel(number, row)
                 .flatMap(label -> readVerified(number, row, label, findRecordIds(connection, number, row.address()))
                         .map(content -> new Attachment(
+                                row.id(),
+                                row.by(),
                                 new String(label, SALT_BYTES, label.length - SALT_BYTES, StandardCharsets.UTF_8),
                                 JointSubjectKey.readSubjects(row.encryptedLabel()),
                                 content)));

@@ -90,6 +90,7 @@ public final class DemoAccounts {
             clerk("audit", "白洁", "Bai Jie", "audit"),
             new DemoUser("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),
             clerk("doctor", "林清", "Lin Qing", "hospital"),
+            clerk("doctor2", "华仁", "Hua Ren", "hospital"),
             clerk("data", "舒畅", "Shu Chang", "data"),
             clerk("data2", "安然", "An Ran", "data"),
             clerk("identity", "任真", "Ren Zhen", "identity"),

@@ -36,12 +36,22 @@ public interface VaultService {
     @Permission(value = SELF, roles = Role.APPLICANT)
     Optional<Vault> find(Actor owner);
 
+    /** Returns the records that wait for the user under their verified identity number, even if they have no vault. */
+    @Permission(value = SELF, roles = Role.APPLICANT)
+    List<Delivery> listDeliveries(Actor owner);
+
+    /** Returns the departments that may deliver records, with the keys that verify those. */
+    @Permission(roles = {Role.APPLICANT, Role.CLERK, Role.SUPERVISOR})
+    List<Issuer> listIssuers(Actor actor);
+
     /** Creates the user's vault. Their identity must be verified. */
     @Permission(value = SELF, roles = Role.APPLICANT)
     @Command("vault.create")
     void create(Actor owner, String publicKey);
 
     /**
+     * Adds an item. If it has the id of a delivery, it replaces that.
+     *
      * @param publicKey the key to which the item is sealed; it must still be the vault's
      * @param file the file's ciphertext; empty for a text
      */
@@ -52,7 +62,10 @@ public interface VaultService {
     @Permission(value = SELF, roles = Role.APPLICANT)
     byte[] readFile(Actor owner, String itemId);
 
-    /** Takes an item out of the vault and its grants. Its ciphertext stays in the ledger until the vault is erased. */
+    /**
+     * Takes an item out of the vault and its grants, or declines a delivery. An item's ciphertext stays in the ledger until
+     * the vault is erased.
+     */
     @Permission(value = SELF, roles = Role.APPLICANT, secondFactor = true)
     @Command("vault.remove")
     void remove(Actor owner, String itemId);
@@ -105,6 +118,32 @@ public interface VaultService {
 
     /** A field of a vault register. The model's text {@code field.NAME} words it. */
     record Section(String register, String name, String definitionId) {}
+
+    /**
+     * A department's record, which only its owner's browser can encrypt for the vault.
+     *
+     * @param identifier the identity number of the person whom it is about
+     * @param documentId its file, among the documents of the case
+     * @param token the department's signature on it, as a compact JWS
+     */
+    record Delivery(
+            String id,
+            String identifier,
+            String register,
+            String section,
+            String caseNumber,
+            String documentId,
+            String token) {
+
+        /** Omits the personal data. */
+        @Override
+        public String toString() {
+            return "Delivery[" + id + "]";
+        }
+    }
+
+    /** @param keys the JWKs of its present and earlier seals */
+    record Issuer(String register, String department, List<Map<String, Object>> keys) {}
 
     /** @param items oldest first */
     record Vault(String publicKey, List<Item> items) {}

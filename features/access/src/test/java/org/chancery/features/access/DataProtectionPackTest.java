@@ -21,11 +21,10 @@ class DataProtectionPackTest {
     @AutoClose
     private static final OfflineWorkbench WORKBENCH = PackScenarioRunner.newWorkbench(PACK);
 
-    /** @param policyRows the rows of the policy, which leave no trace */
-    @ParameterizedTest
-    @CsvSource({"data-protection, custodian consented emergency otherwise", "data-vault, consented otherwise"})
-    void scenariosPassWithAWitnessAndReachEveryStep(String name, String policyRows) {
-        PackScenarioRunner.assertCovered(ShippedPacks.files(name), policyRows);
+    /** The rows of the policy leave no trace. {@code EvidencePacksTest} runs the vault's pack, which uses seals. */
+    @Test
+    void scenariosPassWithAWitnessAndReachEveryStep() {
+        PackScenarioRunner.assertCovered(PACK, "custodian consented emergency otherwise");
     }
 
     @Test

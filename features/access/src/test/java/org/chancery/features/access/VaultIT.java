@@ -173,7 +173,7 @@ class VaultIT {
                 .start(
                         actor("founder"),
                         "pre-admission",
-                        Map.of("citizenId", IDENTIFIER),
+                        Map.of("applicantName", "陈思远", "citizenId", IDENTIFIER, "shared", true),
                         UUID.randomUUID().toString());
         byte[] referral = "%PDF-1.4 referral".getBytes(UTF_8);
         engine.service(DocumentService.class).attach(actor("founder"), number, "referral.pdf", referral);

@@ -23,6 +23,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.crypto.AesGcm;
+import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.erasure.ErasureService;
 import org.chancery.engine.api.node.EngineConfig;
 import org.chancery.engine.fixtures.InMemoryLedger;
@@ -49,6 +50,7 @@ class VaultTest {
     private static final String REGISTER = "health-vault";
     private static final byte[] NO_FILE = {};
     private static final Actor DOCTOR = ScenarioActors.named("hospital");
+    private static final Actor COLLEAGUE = ScenarioActors.named("hospital#2");
     private static final Actor CHIEF = new Actor("p-chief", "hospital", Set.of(Role.SUPERVISOR), Set.of());
 
     private static final AtomicInteger SERIALS = new AtomicInteger();
@@ -108,6 +110,55 @@ class VaultTest {
 
         assertThat(vaults().request(DOCTOR, both).items()).isEmpty();
         assertCode("access.consent-ended", () -> vaults().requestFile(DOCTOR, both, allergies.id()));
+    }
+
+    @Test
+    void approverCannotDeliverAFileThatTheyAttachedThemselves() {
+        String number = requestRecord();
+        attach(COLLEAGUE, number, "forged");
+        prepareRecord(number);
+
+        assertCode("vault.own-file", () -> complete(COLLEAGUE, number, Map.of("approval", "seal")));
+        assertThat(vaults().listDeliveries(owner)).isEmpty();
+    }
+
+    @Test
+    void fileThatIsReplacedDuringItsApprovalIsNotDelivered() {
+        String number = requestRecord();
+        attach(DOCTOR, number, "genuine");
+        prepareRecord(number);
+        attach(DOCTOR, number, "forged");
+
+        assertCode("vault.file-replaced", () -> complete(COLLEAGUE, number, Map.of("approval", "seal")));
+        assertThat(vaults().listDeliveries(owner)).isEmpty();
+    }
+
+    @Test
+    void patientCannotHaveTheirOwnFileSealed() {
+        String number = requestRecord();
+        attach(owner, number, "forged");
+
+        assertCode("document.missing", () -> prepareRecord(number));
+    }
+
+    private String requestRecord() {
+        Map<String, Object> application =
+                Map.of("applicantName", "Citizen", "citizenId", identifier, "wanted", "A report", "agreed", true);
+        return engine.cases().start(owner, "record-delivery", application, random(16));
+    }
+
+    private static void attach(Actor user, String number, String text) {
+        engine.service(DocumentService.class).attach(user, number, "report.pdf", ("%PDF-" + text).getBytes(UTF_8));
+    }
+
+    private static void prepareRecord(String number) {
+        complete(DOCTOR, number, Map.of("finding", "found", "section", "reports", "recordFile", "report.pdf"));
+    }
+
+    private static void complete(Actor clerk, String number, Map<String, Object> values) {
+        String task = engine.tasks().inbox(clerk, number).getFirst().id();
+        engine.tasks().claim(clerk, task);
+        engine.tasks().complete(clerk, task, values);
     }
 
     @Test

@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** A module's view of the case whose service task it runs, within the current transaction. */
 public interface ServiceTaskContext extends ServiceTaskHandler.Context {
 
-    /** @param subjects the ids of the people whose keys encrypt the document */
-    record Attachment(String name, Set<String> subjects, byte[] content) {}
+    /**
+     * @param author the person id of whoever attached it
+     * @param subjects the ids of the people whose keys encrypt the document
+     */
+    record Attachment(String id, String author, String name, Set<String> subjects, byte[] content) {}
 
     /** Returns the context that the engine has passed to a task. */
     static ServiceTaskContext of(ServiceTaskHandler.Context context) {

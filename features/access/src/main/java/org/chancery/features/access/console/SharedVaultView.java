@@ -119,6 +119,7 @@ public class SharedVaultView extends AbstractConsoleView {
         Request ofSection = new Request(request.register(), request.purpose(), request.identifier(), Set.of(section));
         items.forEach(shared -> view.add(panel.createItem(
                 shared.ownerKey(),
+                request.identifier(),
                 shared.item(),
                 () -> vaults.requestFile(
                         CurrentUser.actor(), ofSection, shared.item().envelope().id()))));

@@ -21,8 +21,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.chancery.console.account.CurrentUser;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
+import org.chancery.features.access.VaultService.Delivery;
 import org.chancery.features.access.VaultService.Envelope;
 import org.chancery.features.access.VaultService.Item;
 import org.chancery.ledger.Sha256;
@@ -30,6 +32,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -42,8 +45,12 @@ class VaultPanel extends HtmlContainer {
     private static final List<String> CLIENT_TEXTS = List.of(
             "choose-section",
             "failed",
+            "file-changed",
             "gone",
             "insecure",
+            "origin.invalid",
+            "origin.own",
+            "origin.sealed",
             "other-code",
             "text-or-file",
             "too-large",
@@ -61,8 +68,15 @@ class VaultPanel extends HtmlContainer {
         this.prefix = prefix;
         Map<String, String> texts =
                 CLIENT_TEXTS.stream().collect(Collectors.toMap(name -> name, name -> getTranslation("vault." + name)));
+        ArrayNode issuers = JsonMapper.shared().valueToTree(context.vaults().listIssuers(CurrentUser.actor()));
+        issuers.forEach(issuer -> ((ObjectNode) issuer)
+                .put(
+                        "name",
+                        Widgets.departmentName(this, issuer.path("department").asString())));
         getElement()
                 .setAttribute("data-public-key", publicKey.orElse(""))
+                .setAttribute("data-issuers", issuers.toString())
+                .setAttribute("data-zone", context.time().zone().getId())
                 .setAttribute("data-texts", JsonMapper.shared().writeValueAsString(texts));
     }
 
@@ -119,7 +133,8 @@ class VaultPanel extends HtmlContainer {
         Paragraph problem = new Paragraph();
         problem.getElement().setAttribute("role", "alert");
         NativeButton button = Widgets.styled(new NativeButton(getTranslation(buttonKey)), "action");
-        button.setClassName("primary", List.of("create", "unlock", "add").contains(action));
+        button.setClassName(
+                "primary", List.of("create", "unlock", "add", "accept").contains(action));
         form.add(problem, button);
         return form;
     }
@@ -136,24 +151,41 @@ class VaultPanel extends HtmlContainer {
         return field;
     }
 
-    /** @param file returns the ciphertext of the item's file; called without the session's lock */
-    Component createItem(String ownerKey, Item item, Supplier<byte[]> file, Component... actions) {
+    /**
+     * @param identifier the owner's identity number, which a department's record must name; empty if it is unknown
+     * @param file returns the ciphertext of the item's file; called without the session's lock
+     */
+    Component createItem(String ownerKey, String identifier, Item item, Supplier<byte[]> file, Component... actions) {
         ObjectNode json = JsonMapper.shared().valueToTree(item.envelope());
         json.put("owner", ownerKey).put("added", item.added().toString()).put("fileBytes", item.fileBytes());
-        Paragraph text = Widgets.styled(new Paragraph(), "vault-text");
-        text.setId("item-" + item.envelope().id());
-        text.getElement().setAttribute("translate", "no");
-        HtmlContainer view = new HtmlContainer(
-                "chancery-vault-item",
-                text,
-                Widgets.muted(getTranslation("vault.added", context.time().dateTime(item.added(), getLocale()))));
-        view.getElement().setAttribute("data-item", json.toString());
+        HtmlContainer view = createEntry("chancery-vault-item", json.put("identifier", identifier));
+        view.add(Widgets.muted(getTranslation("vault.added", context.time().dateTime(item.added(), getLocale()))));
         if (item.fileBytes() > 0) {
             view.getElement().setAttribute("data-url", serve(out -> out.write(file.get())));
             view.add(createForm("download", "vault.download"));
         }
         view.add(actions);
-        describeButtons(view.getElement(), text.getId().orElseThrow());
+        describeButtons(view.getElement(), "item-" + item.envelope().id());
+        return view;
+    }
+
+    /** @param file returns the record's file; called without the session's lock */
+    Component createDelivery(Delivery delivery, String section, Supplier<byte[]> file, Component decline) {
+        HtmlContainer view =
+                createEntry("chancery-vault-delivery", JsonMapper.shared().valueToTree(delivery));
+        view.getElement().setAttribute("data-url", serve(out -> out.write(file.get())));
+        view.add(Widgets.muted(section), createForm("accept", "vault.accept"), decline);
+        describeButtons(view.getElement(), "item-" + delivery.id());
+        return view;
+    }
+
+    /** Creates an element in which the script shows what it is, and who it comes from. */
+    private static HtmlContainer createEntry(String tag, ObjectNode json) {
+        Paragraph text = Widgets.styled(new Paragraph(), "vault-text");
+        text.setId("item-" + json.path("id").asString());
+        text.getElement().setAttribute("translate", "no");
+        HtmlContainer view = new HtmlContainer(tag, Widgets.styled(new Paragraph(), "vault-origin"), text);
+        view.getElement().setAttribute("data-item", json.toString());
         return view;
     }
 

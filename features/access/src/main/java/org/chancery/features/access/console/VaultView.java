@@ -28,10 +28,13 @@ import org.chancery.console.shell.SimpleForm;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.InvalidInput;
+import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.erasure.SubjectErasure;
 import org.chancery.features.access.ConsentService.Purpose;
 import org.chancery.features.access.TrackerService;
 import org.chancery.features.access.VaultService;
+import org.chancery.features.access.VaultService.Delivery;
 import org.chancery.features.access.VaultService.Item;
 import org.chancery.features.access.VaultService.Section;
 import org.chancery.features.access.VaultService.Vault;
@@ -64,8 +67,13 @@ public class VaultView extends AbstractConsoleView {
         Optional<Vault> vault = vaults.find(user);
         List<Section> sections = vaults.listSections(user);
         VaultPanel panel = new VaultPanel(context, "vault", vault.map(Vault::publicKey));
+        List<Delivery> deliveries = vaults.listDeliveries(user);
+        if (!deliveries.isEmpty()) {
+            panel.add(MessageBanner.note(t("vault.waiting", deliveries.size()), t("vault.waiting.text")));
+        }
         if (vault.isPresent()) {
             panel.addProtected(
+                    listDeliveries(panel, deliveries, sections),
                     listItems(panel, vault.get(), sections),
                     new H2(t("vault.add.title")),
                     createAddForm(panel, vault.get(), sections),
@@ -92,34 +100,64 @@ public class VaultView extends AbstractConsoleView {
         content.add(vault.isPresent() ? List.of(panel, certificates) : List.of(certificates, panel));
     }
 
-    /** Includes the items of sections that their pack no longer has. */
+    private Div listDeliveries(VaultPanel panel, List<Delivery> deliveries, List<Section> sections) {
+        Div list = new Div();
+        for (Delivery delivery : deliveries) {
+            list.add(panel.createDelivery(
+                    delivery,
+                    describe(sections, delivery.register(), delivery.section()),
+                    () -> context.engine()
+                            .service(DocumentService.class)
+                            .content(CurrentUser.actor(), delivery.caseNumber(), delivery.documentId())
+                            .bytes(),
+                    createRemoveButton(delivery.id())));
+        }
+        return list;
+    }
+
     private Div listItems(VaultPanel panel, Vault vault, List<Section> sections) {
         Div list = new Div(new H2(t("vault.items")));
         if (vault.items().isEmpty()) {
             list.add(Widgets.emptyState(t("vault.empty")));
         }
+        String identifier = context.engine()
+                .service(AccountService.class)
+                .findByPersonId(CurrentUser.actor().personId())
+                .map(account -> account.profile().verifiedIdentifier())
+                .orElse("");
         Map<String, Div> groups = new HashMap<>();
         for (Item item : vault.items()) {
             String id = item.envelope().id();
-            String title = sections.stream()
-                    .filter(section -> section.register().equals(item.envelope().register())
-                            && section.name().equals(item.envelope().section()))
-                    .map(this::describe)
-                    .findFirst()
-                    .orElse(item.envelope().section());
-            ActionButton remove = new ActionButton(
-                    t("vault.remove"),
-                    () -> confirm(
-                            "vault.remove", () -> run("vault.removed", () -> vaults.remove(CurrentUser.actor(), id))));
+            String title = describe(
+                    sections, item.envelope().register(), item.envelope().section());
             groups.computeIfAbsent(title, _ -> {
                         Div group = new Div(new H3(title));
                         list.add(group);
                         return group;
                     })
                     .add(panel.createItem(
-                            vault.publicKey(), item, () -> vaults.readFile(CurrentUser.actor(), id), remove.plain()));
+                            vault.publicKey(),
+                            identifier,
+                            item,
+                            () -> vaults.readFile(CurrentUser.actor(), id),
+                            createRemoveButton(id)));
         }
         return list;
+    }
+
+    private Component createRemoveButton(String id) {
+        Runnable remove = () -> run("vault.removed", () -> vaults.remove(CurrentUser.actor(), id));
+        return new ActionButton(t("vault.remove"), () -> confirm("vault.remove", remove)).plain();
+    }
+
+    /** Falls back to the name of a section that its pack no longer has. */
+    private String describe(List<Section> sections, String register, String name) {
+        return sections.stream()
+                .filter(section ->
+                        section.register().equals(register) && section.name().equals(name))
+                .map(this::describe)
+                .findFirst()
+                .orElse(name);
     }
 
     private String describe(Section section) {

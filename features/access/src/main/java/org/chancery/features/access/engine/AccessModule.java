@@ -62,7 +62,7 @@ public final class AccessModule implements ServiceExtension, DeploymentExtension
 
     @Override
     public List<TaskTemplate> taskTemplates() {
-        return List.of(CheckIdentityTask.TEMPLATE);
+        return List.of(CheckIdentityTask.TEMPLATE, DeliverToVaultTask.TEMPLATE);
     }
 
     @Override

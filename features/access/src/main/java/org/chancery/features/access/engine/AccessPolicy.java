@@ -26,6 +26,7 @@ import org.chancery.engine.spi.template.TemplateProperties;
  * @param service empty if it is about a register
  * @param sensitive the fields that each need a consent of their own
  * @param vault whether the register's fields are sections of people's vaults
+ * @param issuers the departments that may deliver records into the vault
  * @param evidence whether the decision is asked about that channel, which a row for any channel must not open by
  *     accident
  * @param answers the decision's earlier results; empty if it depends on the time
@@ -36,6 +37,7 @@ record AccessPolicy(
         Map<String, Purpose> purposes,
         Set<String> sensitive,
         boolean vault,
+        Set<String> issuers,
         boolean evidence,
         CompiledDecision decision,
         Optional<Map<List<Object>, Optional<String>>> answers) {
@@ -48,6 +50,10 @@ record AccessPolicy(
     private static final int MAX_ANSWERS = 2_000;
     private static final String NAME = "[A-Za-z_][\\w.-]{0,63}";
     private static final String REASON = "[a-z0-9-]{1,64}";
+
+    /** A department's code. The other seals are not a department's, or cannot sign with ES256. */
+    private static final String ISSUER = "(?!(issuer|office|tsa)(-.*)?$|.*-sm2$)" + TemplateProperties.CODE;
+
     private static final Set<String> INPUTS =
             Set.of("channel", "department", "purpose", "field", "consent", "emergency");
 
@@ -101,6 +107,7 @@ record AccessPolicy(
                 purposes,
                 Set.copyOf(rules.texts("sensitive", TemplateProperties.VARIABLE)),
                 rules.flag("vault"),
+                Set.copyOf(rules.texts("issuers", ISSUER)),
                 rules.flag("evidence"),
                 decision,
                 dmn.contains("decisionTime") ? Optional.empty() : Optional.of(new ConcurrentHashMap<>()));
@@ -114,6 +121,7 @@ record AccessPolicy(
                     Map.of(),
                     Set.of(),
                     false,
+                    Set.of(),
                     false,
                     CompiledDecision.parseAll(in.readAllBytes()).get("default-policy"),
                     Optional.of(new ConcurrentHashMap<>()));

@@ -18,9 +18,11 @@ import org.chancery.engine.api.EngineException.InvalidInput;
 import org.chancery.engine.api.EngineException.NotFound;
 import org.chancery.engine.api.EngineException.NotPermitted;
 import org.chancery.engine.api.erasure.SubjectErasure;
+import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.disclosure.DataRequest;
 import org.chancery.engine.spi.disclosure.DisclosureGate;
+import org.chancery.engine.spi.module.SealExtension;
 import org.chancery.engine.spi.module.SubjectErasureWorkflow;
 import org.chancery.engine.spi.module.WriteRateLimiter;
 import org.chancery.engine.spi.record.BusinessTransition;
@@ -81,6 +83,51 @@ final class DefaultVaultService implements VaultService {
         return sections;
     }
 
+    static boolean hasSection(Connection connection, String register, String name) {
+        return findSections(connection).stream()
+                .anyMatch(section ->
+                        section.register().equals(register) && section.name().equals(name));
+    }
+
+    @Override
+    public List<Delivery> listDeliveries(Actor owner) {
+        String identifier = context.findIdentifier(owner.personId()).orElse("");
+        return read(connection -> findDeliveries(connection, owner).stream()
+                .flatMap(deliveries -> deliveries.findDeliveries().stream())
+                .filter(delivery -> delivery.identifier().equalsIgnoreCase(identifier))
+                .toList());
+    }
+
+    private Optional<VaultRepository> findDeliveries(Connection connection, Actor owner) {
+        return keys.keys()
+                .findCached(owner.personId())
+                .map(key -> new VaultRepository(connection, VaultCipher.forDeliveries(key)));
+    }
+
+    /** Returns whether there was such a delivery. */
+    private boolean deleteDelivery(Connection connection, Actor owner, String id) {
+        Optional<VaultRepository> found = findDeliveries(connection, owner)
+                .filter(deliveries -> deliveries.findDeliveries().stream()
+                        .anyMatch(delivery -> delivery.id().equals(id)));
+        found.ifPresent(deliveries -> deliveries.deleteItem(id));
+        return found.isPresent();
+    }
+
+    @Override
+    public List<Issuer> listIssuers(Actor actor) {
+        List<Issuer> issuers = new ArrayList<>();
+        for (AccessPolicy policy : read(connection -> new PolicyRepository(connection).findAll())) {
+            for (SealExtension seals : EngineModules.enabled(SealExtension.class)) {
+                policy.issuers()
+                        .forEach(department -> issuers.add(new Issuer(
+                                policy.register(),
+                                department,
+                                seals.listPublicKeys(context.module().shard(), department))));
+            }
+        }
+        return issuers;
+    }
+
     @Override
     public Optional<Vault> find(Actor owner) {
         return read(connection -> findVault(connection, owner.personId())
@@ -122,6 +169,7 @@ final class DefaultVaultService implements VaultService {
                 throw changedMeanwhile();
             }
             vault.insertItem(new StoredItem(new Item(envelope, file.length, context.now()), parts));
+            deleteDelivery(connection, owner, envelope.id());
         });
     }
 
@@ -130,9 +178,7 @@ final class DefaultVaultService implements VaultService {
         if (!vault.findPublicKey().orElseThrow().equals(publicKey)) {
             throw changedMeanwhile();
         }
-        if (findSections(connection).stream()
-                .noneMatch(section -> section.register().equals(envelope.register())
-                        && section.name().equals(envelope.section()))) {
+        if (!hasSection(connection, envelope.register(), envelope.section())) {
             throw new InvalidInput("section", "vault.choose-section", Map.of());
         }
         List<StoredItem> items = vault.findItems();
@@ -158,9 +204,11 @@ final class DefaultVaultService implements VaultService {
         context.requireVerified(owner);
         change(connection -> {
             VaultRepository vault = lock(connection, owner);
-            vault.deleteItem(vault.findItem(itemId)
-                    .orElseThrow(() -> new AlreadyDone("vault.changed", Map.of()))
-                    .id());
+            if (vault.findItem(itemId).isPresent()) {
+                vault.deleteItem(itemId);
+            } else if (!deleteDelivery(connection, owner, itemId)) {
+                throw new AlreadyDone("vault.changed", Map.of());
+            }
         });
     }
 

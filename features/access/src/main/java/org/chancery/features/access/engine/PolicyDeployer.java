@@ -20,7 +20,7 @@ record PolicyDeployer(DeploymentExtension.Pack pack) {
 
     private static final int MAX_DMN_LENGTH = 200_000;
 
-    /** Returns the first error of each policy. */
+    /** Returns the first error of each policy, and the deliveries that could run outside the main shard. */
     List<Finding> check() {
         List<Finding> findings = new ArrayList<>();
         Set<String> targets = new HashSet<>();
@@ -41,6 +41,9 @@ record PolicyDeployer(DeploymentExtension.Pack pack) {
                 findings.add(new Finding(name, "", invalid.code(), invalid.details()));
             }
         });
+        pack.tasks().stream()
+                .filter(task -> task.template() instanceof DeliverToVaultTask && task.sharded())
+                .forEach(task -> findings.add(new Finding(task.file(), task.element(), "vault.main-shard", Map.of())));
         return findings;
     }
 

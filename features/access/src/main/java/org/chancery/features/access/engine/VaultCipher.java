@@ -22,6 +22,11 @@ final class VaultCipher {
         key = Sha256.hmac(secret, "vault content");
     }
 
+    /** Returns the cipher of the records that wait for a person. It does not depend on whether they have a vault. */
+    static VaultCipher forDeliveries(byte[] ownerKey) {
+        return new VaultCipher(ownerKey, "vault deliveries".getBytes(UTF_8));
+    }
+
     /** Returns the name under which tables have the vault. */
     String name() {
         return name;

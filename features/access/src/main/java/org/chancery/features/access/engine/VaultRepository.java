@@ -9,9 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.engine.spi.sql.Jdbc;
+import org.chancery.features.access.VaultService.Delivery;
 import org.chancery.features.access.VaultService.Item;
 
-/** Accesses one vault's rows in {@code CH_VAULT} and {@code CH_VAULT_ITEM}, within one transaction. */
+/**
+ * Accesses one vault's rows in {@code CH_VAULT} and {@code CH_VAULT_ITEM}, within one transaction. A person's deliveries
+ * are rows of the latter too, under {@link VaultCipher#forDeliveries}.
+ */
 record VaultRepository(Connection connection, VaultCipher cipher) {
 
     private static final String PUBLIC_KEY = "public key";
@@ -64,14 +68,21 @@ record VaultRepository(Connection connection, VaultCipher cipher) {
 
     /** Returns the items, oldest first. */
     List<StoredItem> findItems() {
-        return Jdbc.query(
-                        connection,
-                        "select ID_, CIPHERTEXT_ from CH_VAULT_ITEM where VAULT_ = ? order by ID_",
-                        row -> EntryCodec.read(decrypt(row.getString(1), row.getString(2)), StoredItem.class),
-                        cipher.name())
-                .stream()
+        return findRows(StoredItem.class).stream()
                 .sorted(Comparator.comparing(stored -> stored.item().added()))
                 .toList();
+    }
+
+    List<Delivery> findDeliveries() {
+        return findRows(Delivery.class);
+    }
+
+    private <T> List<T> findRows(Class<T> type) {
+        return Jdbc.query(
+                connection,
+                "select ID_, CIPHERTEXT_ from CH_VAULT_ITEM where VAULT_ = ? order by ID_",
+                row -> EntryCodec.read(decrypt(row.getString(1), row.getString(2)), type),
+                cipher.name());
     }
 
     Optional<StoredItem> findItem(String id) {
@@ -79,12 +90,20 @@ record VaultRepository(Connection connection, VaultCipher cipher) {
     }
 
     void insertItem(StoredItem stored) {
+        insertRow(stored.id(), stored);
+    }
+
+    void insertDelivery(Delivery delivery) {
+        insertRow(delivery.id(), delivery);
+    }
+
+    private void insertRow(String id, Object value) {
         Jdbc.update(
                 connection,
                 "insert into CH_VAULT_ITEM (VAULT_, ID_, CIPHERTEXT_) values (?, ?, ?)",
                 cipher.name(),
-                stored.id(),
-                encrypt(stored.id(), EntryCodec.write(stored)));
+                id,
+                encrypt(id, EntryCodec.write(value)));
     }
 
     void deleteItem(String id) {

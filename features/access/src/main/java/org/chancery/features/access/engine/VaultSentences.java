@@ -45,22 +45,48 @@ final class VaultSentences {
                     "<部门> 打开 <字段> 键 <键> 于保险箱 <登记簿> 用于 <目的> 得到 <字段>",
                     true,
                     VaultSentences::open),
+            sentence(
+                    "records for <fields> wait for the vault <register>",
+                    "<字段> 的记录等待存入保险箱 <登记簿>",
+                    false,
+                    VaultSentences::assertWaiting),
+            sentence(
+                    "the applicant saves the delivered records in the vault",
+                    "申请人将收到的记录存入保险箱",
+                    true,
+                    VaultSentences::saveDeliveries),
             sentence("the applicant erases the vault", "申请人删除保险箱", true, VaultSentences::erase));
 
     private VaultSentences() {}
 
     private static void store(ScenarioLine line, ScenarioContext scenario) {
+        split(line.argument(0)).forEach(section -> store(scenario, EntryCodec.newId(), line.argument(1), section));
+    }
+
+    private static void saveDeliveries(ScenarioLine line, ScenarioContext scenario) {
+        vaults(scenario)
+                .listDeliveries(scenario.applicant())
+                .forEach(delivery -> store(scenario, delivery.id(), delivery.register(), delivery.section()));
+    }
+
+    private static void assertWaiting(ScenarioLine line, ScenarioContext scenario) {
+        ScenarioAssertion.assertEqual(
+                split(line.argument(0)),
+                vaults(scenario).listDeliveries(scenario.applicant()).stream()
+                        .filter(delivery -> delivery.register().equals(line.argument(1)))
+                        .map(VaultService.Delivery::section)
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    private static void store(ScenarioContext scenario, String id, String register, String section) {
         VaultService vaults = vaults(scenario);
         Actor owner = scenario.applicant();
         if (vaults.find(owner).isEmpty()) {
             vaults.create(owner, newPublicKey());
         }
         String publicKey = vaults.find(owner).orElseThrow().publicKey();
-        for (String section : split(line.argument(0))) {
-            var envelope = new Envelope(
-                    EntryCodec.newId(), line.argument(1), section, random(SUMMARY_BYTES), random(SEALED_KEY_BYTES));
-            vaults.store(owner, publicKey, envelope, new byte[0]);
-        }
+        var envelope = new Envelope(id, register, section, random(SUMMARY_BYTES), random(SEALED_KEY_BYTES));
+        vaults.store(owner, publicKey, envelope, new byte[0]);
     }
 
     private static void share(ScenarioLine line, ScenarioContext scenario) {

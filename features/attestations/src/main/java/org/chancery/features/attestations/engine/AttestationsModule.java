@@ -17,9 +17,11 @@ import org.chancery.engine.spi.model.DeploymentExtension;
 import org.chancery.engine.spi.model.DeploymentExtension.Pack;
 import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.spi.module.SealExtension;
 import org.chancery.engine.spi.module.ServiceExtension;
 import org.chancery.engine.spi.scenario.ScenarioExtension;
 import org.chancery.engine.spi.scenario.ScenarioExtension.Sentence;
+import org.chancery.engine.spi.shard.LocalShard;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateExtension;
 import org.chancery.engine.spi.template.TemplateProperties;
@@ -30,6 +32,8 @@ import org.chancery.features.attestations.OfficeService;
 import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.conformance.AttestationConformance;
+import org.chancery.features.attestations.pki.SealStore;
+import org.chancery.features.attestations.token.Jwt;
 import org.chancery.features.attestations.token.TrustedIssuer;
 
 /** Connects credentials, signatures and endorsements to the engine. */
@@ -39,6 +43,7 @@ public final class AttestationsModule
                 TemplateExtension,
                 CaseExtension,
                 LookupExtension,
+                SealExtension,
                 ScenarioExtension {
 
     private static final List<TaskTemplate> TEMPLATES = List.of(
@@ -144,6 +149,24 @@ public final class AttestationsModule
     @Override
     public boolean contains(Connection main, String source, String key) {
         return source.startsWith(PresentationService.LOOKUP) && key.matches(TemplateProperties.CODE);
+    }
+
+    @Override
+    public String sign(LocalShard shard, String department, String type, Map<String, ?> claims) {
+        return Jwt.sign(seals(shard).require(department), type, claims);
+    }
+
+    @Override
+    public List<Map<String, Object>> listPublicKeys(LocalShard shard, String department) {
+        return seals(shard).departmentKeys(department).stream()
+                .map(seal -> Jwt.publicKey(seal).toJSONObject())
+                .toList();
+    }
+
+    private static SealStore seals(LocalShard shard) {
+        return AttestationContext.mainService(shard, OfficeService.class)
+                .office()
+                .seals();
     }
 
     @Override

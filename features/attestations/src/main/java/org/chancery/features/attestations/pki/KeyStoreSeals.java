@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.cert.X509CertificateHolder;
 
@@ -68,6 +69,14 @@ public record KeyStoreSeals(Map<String, Seal> seals) implements SealStore {
     @Override
     public Optional<Seal> find(String alias) {
         return Optional.ofNullable(seals.get(alias));
+    }
+
+    @Override
+    public List<Seal> departmentKeys(String department) {
+        return seals.keySet().stream()
+                .filter(alias -> alias.matches(Pattern.quote(department) + "(-\\d{4})?"))
+                .map(seals::get)
+                .toList();
     }
 
     /** A predecessor's alias starts with {@code issuer-}. */

@@ -26,6 +26,11 @@ public interface SealStore {
     /** Returns the {@link #ISSUER} key, and its predecessors, whose credentials are still valid. */
     List<Seal> issuerKeys();
 
+    /** Returns a department's P-256 key, and its predecessors, whose aliases end with a hyphen and a year. */
+    default List<Seal> departmentKeys(String department) {
+        return find(department).stream().toList();
+    }
+
     /** Returns the lists to embed in a signature, for validators that cannot fetch them. */
     default List<X509CRLHolder> revocationLists(Instant now) {
         return List.of();
