@@ -5,10 +5,13 @@ import jakarta.servlet.Filter;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.chancery.console.security.ApiAuthenticationEntryPoint;
 import org.chancery.console.security.ClientNetwork;
 import org.chancery.console.security.ContentSecurityPolicyFilter;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.web.OpenEndpoints;
 import org.chancery.engine.api.Actor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -92,8 +95,13 @@ public class HttpLimitConfiguration {
     }
 
     @Bean
-    FilterRegistrationBean<Filter> requestBodyFilter() {
-        return register(new RequestBodyFilter(limits.memory().toBytes() / 6, texts), AFTER_AUTHENTICATION + 1);
+    FilterRegistrationBean<Filter> requestBodyFilter(List<OpenEndpoints> endpoints) {
+        Set<String> filePaths = endpoints.stream()
+                .filter(OpenEndpoints::takeFiles)
+                .flatMap(open -> open.paths().stream())
+                .collect(Collectors.toSet());
+        return register(
+                new RequestBodyFilter(limits.memory().toBytes() / 6, texts, filePaths), AFTER_AUTHENTICATION + 1);
     }
 
     private static FilterRegistrationBean<Filter> register(Filter filter, int order) {

@@ -12,9 +12,11 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.web.OpenEndpoints;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.rest.BufferedBodyRequest;
 import org.springframework.http.HttpHeaders;
@@ -28,7 +30,7 @@ public final class RequestBodyFilter extends OncePerRequestFilter {
 
     private static final int ANONYMOUS_BYTES = 64 << 10;
     private static final int SIGNED_IN_BYTES = 1 << 20;
-    private static final int FILE_BYTES = 8 << 20;
+    private static final int FILE_BYTES = OpenEndpoints.MAX_FILE_BYTES;
 
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(20);
     private static final int MIN_BYTES_PER_SECOND = 10_000;
@@ -43,12 +45,17 @@ public final class RequestBodyFilter extends OncePerRequestFilter {
     private final long share;
     private final ResourceQuota budget;
     private final MessageBundles texts;
+    private final Set<String> openFilePaths;
 
-    /** @param heap the budget; each account may use a third, as may all anonymous callers together */
-    RequestBodyFilter(long heap, MessageBundles texts) {
+    /**
+     * @param heap the budget; each account may use a third, as may all anonymous callers together
+     * @param openFilePaths the paths to which anyone may send a file
+     */
+    RequestBodyFilter(long heap, MessageBundles texts, Set<String> openFilePaths) {
         this.share = Math.max(heap / 3, (long) FILE_BYTES * HEAP_PER_BYTE);
         this.budget = new ResourceQuota(Math.max(heap, share), share);
         this.texts = texts;
+        this.openFilePaths = openFilePaths;
     }
 
     /** Returns the estimated heap of the request's parsed body; 0 for a file or a rejected body. */
@@ -75,7 +82,8 @@ public final class RequestBodyFilter extends OncePerRequestFilter {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
         Optional<Actor> actor = ForwardedActorFilter.findActor(request);
-        boolean file = actor.isPresent() && isFile(request, actor.get());
+        String path = request.getServletPath() + Objects.toString(request.getPathInfo(), "");
+        boolean file = openFilePaths.contains(path) || actor.isPresent() && isFile(request, path, actor.get());
         int limit = file ? FILE_BYTES : actor.isPresent() ? SIGNED_IN_BYTES : ANONYMOUS_BYTES;
         try (Reservation reservation =
                 new Reservation(actor.map(Actor::personId).orElse(""))) {
@@ -97,8 +105,7 @@ public final class RequestBodyFilter extends OncePerRequestFilter {
     }
 
     /** Files are uploads, deployments, and the models that the workbench's editors send as events. */
-    private static boolean isFile(HttpServletRequest request, Actor actor) {
-        String path = request.getServletPath() + Objects.toString(request.getPathInfo(), "");
+    private static boolean isFile(HttpServletRequest request, String path, Actor actor) {
         boolean upload = path.startsWith("/VAADIN/dynamic/resource/") && request.getParameter("v-r") == null;
         boolean model = path.equals("/") || path.equals("/engine-rest/deployment/create");
         return upload || model && actor.hasAnyRole(Actor.Role.ANALYST, Actor.Role.ADMINISTRATOR);

@@ -24,7 +24,7 @@ class RequestsInProgressTest {
 
     @Test
     void bodiesShareABudgetThatIsReleasedAfterwards() throws Exception {
-        Filter filter = new RequestBodyFilter(96 << 20, texts);
+        Filter filter = new RequestBodyFilter(96 << 20, texts, Set.of());
         int admitted = nest(filter, "[],".repeat(20_000));
         assertThat(admitted).isBetween(5, 20);
         assertThat(response.getStatus()).isEqualTo(503);

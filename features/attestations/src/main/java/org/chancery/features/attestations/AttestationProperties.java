@@ -11,6 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param pkcs11 A configuration file of SunPKCS11, if the seals are in a token instead.
  * @param passwordFile A file with the key store's password, or the token's PIN.
  * @param timeStampUrl An RFC 3161 time stamp authority. Default: this node's clock, signed with the seal `tsa`.
+ * @param timeAuthorities A PEM file with the authorities that certify `time-stamp-url`, now or earlier. Without it, the portal cannot confirm a dossier with such time stamps.
  * @param sealPictures A directory with the registered picture of each department's seal, as `CODE.png` of up to 100 KB. Default: a drawn seal with the department's name.
  */
 @ConfigurationProperties("chancery.attestations")
@@ -20,4 +21,5 @@ public record AttestationProperties(
         @DefaultValue("") String pkcs11,
         @DefaultValue("") String passwordFile,
         @DefaultValue("") String timeStampUrl,
+        @DefaultValue("") String timeAuthorities,
         @DefaultValue("") String sealPictures) {}

@@ -365,8 +365,9 @@ class WalletIT {
         TimeStampAuthority realTime = TimeStampAuthority.builtIn(office.office().seals(), InstantSource.system());
         office.configure(new OfficeService.Settings(
                 console.bean(OfficeService.Settings.class).url(), Optional.empty(), Optional.of(realTime)));
-        Path dossier =
-                page.waitForDownload(() -> page.locator(".dossier a").click()).path();
+        Path dossier = page.waitForDownload(
+                        () -> page.locator(".dossier a[download]").click())
+                .path();
         X509CertificateHolder authority = office.office().issuerKey().chain().getLast();
         assertThat(new DossierVerifier(
                                 List.of(authority),

@@ -104,6 +104,7 @@ public class CaseForm extends Component {
             state.put("place", storageKey);
             ui.getPage().addJavaScript("context://console/digits.js");
         }
+        ui.getPage().addJavaScript("context://console/form-links.js");
         getElement().callJsFunction("show", state.toString());
         if (!readOnly && !state.findValues("fileHash").isEmpty()) {
             ui.getPage().addJavaScript("context://console/file-hash.js");

@@ -47,9 +47,9 @@ public final class PortalRenderer {
 
     private static final Logger LOG = LoggerFactory.getLogger(PortalRenderer.class);
 
-    private static final String POLICY =
-            "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' data:;"
-                    + " font-src 'self'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+    /** The content security policy of every page. */
+    public static final String POLICY = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' data:;"
+            + " font-src 'self'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
     private static final MediaType HTML = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
     private static final List<String> STYLESHEETS =

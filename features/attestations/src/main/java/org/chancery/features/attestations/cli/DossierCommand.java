@@ -5,15 +5,14 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.MessageFormat;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.openssl.PEMParser;
 import org.chancery.features.attestations.dossier.DossierVerifier;
 import org.chancery.features.attestations.pki.CadesSignature;
+import org.chancery.features.attestations.pki.Signer;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.terminal.CliTerminal;
@@ -81,7 +80,7 @@ public final class DossierCommand implements CommandExtension {
             CadesSignature seal = result.seal().orElseThrow();
             out.println(text(
                     result.status().isPresent() ? "dossier.passed" : "dossier.passed-old",
-                    result.files(),
+                    result.content().size(),
                     seal.signer().name(),
                     seal.timeStamp().time(),
                     seal.timeStamp().authority().name()));
@@ -98,12 +97,7 @@ public final class DossierCommand implements CommandExtension {
     }
 
     private static List<X509CertificateHolder> readCertificates(Path file) throws IOException {
-        List<X509CertificateHolder> certificates = new ArrayList<>();
-        try (PEMParser pem = new PEMParser(Files.newBufferedReader(file))) {
-            while (pem.readObject() instanceof X509CertificateHolder certificate) {
-                certificates.add(certificate);
-            }
-        }
+        List<X509CertificateHolder> certificates = Signer.readCertificates(file);
         if (certificates.isEmpty()) {
             throw new CommandFailedException(text("dossier.no-authorities", file));
         }

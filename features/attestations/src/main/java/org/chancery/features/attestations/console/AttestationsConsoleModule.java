@@ -33,6 +33,12 @@ record AttestationsConsoleModule(AttestationScreenContext context, PasskeySigner
                 IssuerController.KEY_METADATA + "/**"));
     }
 
+    /** Checking a dossier changes nothing. */
+    @Bean
+    static OpenEndpoints dossierCheckEndpoint() {
+        return new OpenEndpoints(List.of("/" + DossierCheckController.RESULT), true);
+    }
+
     @Override
     public List<NavigationItem> navigationItems() {
         return List.of(new NavigationItem(

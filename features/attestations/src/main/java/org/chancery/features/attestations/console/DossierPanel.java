@@ -15,10 +15,13 @@ class DossierPanel extends Section implements ConsoleModule.CasePanel {
 
     DossierPanel() {
         addClassName("dossier");
+        Anchor check = new Anchor(DossierCheckController.PATH, getTranslation("dossier-check.title"));
+        check.setRouterIgnore(true);
         add(
                 new H2(getTranslation("dossier.title")),
                 new Paragraph(getTranslation("dossier.text")),
-                new Paragraph(download));
+                new Paragraph(download),
+                new Paragraph(check));
     }
 
     @Override

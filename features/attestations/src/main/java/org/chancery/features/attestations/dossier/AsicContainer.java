@@ -101,16 +101,19 @@ public final class AsicContainer {
     /**
      * Returns the files by path, without {@code mimetype}.
      *
+     * @param maxBytes the limit on all files together. Each file in {@code META-INF} may have a sixteenth of it, because
+     *     it is parsed before anything vouches for it.
      * @throws IOException if it is no such container, is too large, or has a name twice
      */
-    static SortedMap<String, byte[]> unzip(Path container) throws IOException {
+    static SortedMap<String, byte[]> unzip(Path container, int maxBytes) throws IOException {
         SortedMap<String, byte[]> files = new TreeMap<>();
-        int remaining = 2 * MAX_BYTES;
+        int remaining = maxBytes;
         try (ZipFile zip = new ZipFile(container.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 byte[] content = zip.getInputStream(entry).readNBytes(remaining);
                 remaining -= content.length;
                 if (remaining == 0
+                        || entry.getName().startsWith("META-INF/") && content.length > maxBytes / 16
                         || files.size() == MAX_FILES
                         || !entry.isDirectory() && files.put(entry.getName(), content) != null) {
                     throw new IOException("the container is too large, or has a file twice");

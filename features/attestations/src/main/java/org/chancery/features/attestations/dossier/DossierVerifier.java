@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,23 +80,32 @@ public record DossierVerifier(
 
     /**
      * @param seal empty if the container's own signature is wrong
+     * @param content the sealed files by path; trust them only if there are no findings
      * @param status the case's, at the export. Empty without findings only for a dossier of version 1.0.0, which shows
      *     neither that it is complete nor that the ledger vouches for its report.
      */
     public record Result(
-            Optional<CadesSignature> seal, int files, Optional<ProvenStatus> status, List<Finding> findings) {
+            Optional<CadesSignature> seal,
+            SortedMap<String, byte[]> content,
+            Optional<ProvenStatus> status,
+            List<Finding> findings) {
 
         private static Result unsealed(String file, Problem problem) {
-            return new Result(Optional.empty(), 0, Optional.empty(), List.of(new Finding(file, problem)));
+            return new Result(Optional.empty(), new TreeMap<>(), Optional.empty(), List.of(new Finding(file, problem)));
         }
     }
 
     public Result verify(Path container) {
+        return verify(container, 2 * AsicContainer.MAX_BYTES);
+    }
+
+    /** @param maxBytes the limit on the unpacked files, which are held in memory */
+    public Result verify(Path container, int maxBytes) {
         SortedMap<String, byte[]> files;
         SortedMap<String, String> digests;
         CadesSignature seal;
         try {
-            files = AsicContainer.unzip(container);
+            files = AsicContainer.unzip(container, maxBytes);
             byte[] manifest = Objects.requireNonNullElse(files.remove(AsicContainer.MANIFEST), new byte[0]);
             seal = CadesSignature.verify(
                     Objects.requireNonNullElse(files.remove(AsicContainer.SIGNATURE), new byte[0]), manifest);
@@ -116,7 +126,7 @@ public record DossierVerifier(
             }
         });
         Optional<ProvenStatus> status = findings.isEmpty() ? checkContent(files, seal, findings) : Optional.empty();
-        return new Result(Optional.of(seal), files.size(), status, findings);
+        return new Result(Optional.of(seal), files, status, findings);
     }
 
     /** The office could have sealed anything, so the content must also match the ledger. */

@@ -2,6 +2,8 @@ package org.chancery.features.attestations.pki;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SignatureException;
 import java.security.cert.CertPathBuilder;
@@ -24,6 +26,7 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cms.SignerId;
+import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.util.Store;
 import org.chancery.ledger.Sha256;
 
@@ -38,14 +41,31 @@ public record Signer(X509CertificateHolder certificate, List<X509CertificateHold
             "1.3.6.1.4.1.311.10.3.12",
             "1.2.840.113583.1.1.5");
 
+    /** Bounds the search for a path, which takes exponential time. */
+    private static final int MAX_CERTIFICATES = 10;
+
     static Signer find(SignerId id, Store<X509CertificateHolder> store) throws SignatureException {
         List<X509CertificateHolder> all = List.copyOf(store.getMatches(null));
+        if (all.size() > MAX_CERTIFICATES) {
+            throw new SignatureException("the signature has too many certificates");
+        }
         return new Signer(
                 all.stream()
                         .filter(id::match)
                         .findFirst()
                         .orElseThrow(() -> new SignatureException("the signer's certificate is missing")),
                 all);
+    }
+
+    /** Returns the certificates at the start of a PEM file. */
+    public static List<X509CertificateHolder> readCertificates(Path file) throws IOException {
+        List<X509CertificateHolder> certificates = new ArrayList<>();
+        try (PEMParser pem = new PEMParser(Files.newBufferedReader(file))) {
+            while (pem.readObject() instanceof X509CertificateHolder certificate) {
+                certificates.add(certificate);
+            }
+        }
+        return certificates;
     }
 
     public String name() {

@@ -60,8 +60,10 @@ class DossierTest {
         try (AttestationNodeFixture node = new AttestationNodeFixture(directory)) {
             Actor seller = AttestationNodeFixture.newCitizen();
             String open = DogPack.start(node.engine, seller, "sale", DogPack.application("unsold"));
-            otherCase = AsicContainer.unzip(DossierFixture.export(node, seller, open, directory));
-            honest = AsicContainer.unzip(DossierFixture.export(node, seller, node.completeSale(seller), directory));
+            otherCase =
+                    AsicContainer.unzip(DossierFixture.export(node, seller, open, directory), AsicContainer.MAX_BYTES);
+            honest = AsicContainer.unzip(
+                    DossierFixture.export(node, seller, node.completeSale(seller), directory), AsicContainer.MAX_BYTES);
             office = node.engine.service(OfficeService.class).office();
             verifier = new DossierVerifier(
                     List.of(office.issuerKey().chain().getLast()),
@@ -122,6 +124,21 @@ class DossierTest {
             assertThat(court.verify(forged).findings())
                     .contains(new Finding(AsicContainer.SIGNATURE, Problem.UNRECORDED_SEAL));
         }
+    }
+
+    @Test
+    void containerThatUnpacksBeyondTheLimitIsNotRead() throws IOException {
+        files.put("padding", new byte[4 << 20]);
+        Path bomb = seal(office.seals(), office.timeStamps());
+        assertThat(verifier.verify(bomb, 4 << 20).findings())
+                .extracting(Finding::problem)
+                .containsExactly(Problem.NOT_A_DOSSIER);
+
+        files.put(AsicContainer.MANIFEST, new byte[2 << 20]);
+        Files.write(bomb, AsicContainer.zip(files));
+        assertThat(verifier.verify(bomb, 16 << 20).findings())
+                .extracting(Finding::problem)
+                .containsExactly(Problem.NOT_A_DOSSIER);
     }
 
     @Test
