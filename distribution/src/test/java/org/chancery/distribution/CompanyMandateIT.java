@@ -185,6 +185,36 @@ class CompanyMandateIT {
     }
 
     @Test
+    void representativeDoesATaskOfTheCompany() {
+        String model = """
+                <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+                  xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
+                  <process id="survey" name="Survey" isExecutable="true">
+                    <extensionElements><camunda:properties>
+                      <camunda:property name="applicants" value="companies"/>
+                    </camunda:properties></extensionElements>
+                    <startEvent id="applied" camunda:formRef="remark" camunda:formRefBinding="deployment"/>
+                    <sequenceFlow id="f1" sourceRef="applied" targetRef="answer"/>
+                    <userTask id="answer" name="Answer" camunda:assignee="${applicant}" camunda:formRef="remark"
+                      camunda:formRefBinding="deployment"/>
+                    <sequenceFlow id="f2" sourceRef="answer" targetRef="done"/>
+                    <endEvent id="done"/>
+                  </process>
+                </definitions>""";
+        String form = """
+                {"type": "default", "id": "remark", "components": [{"type": "textfield", "key": "remark", "label": "Remark"}]}""";
+        engine.models().deploy(user("analyst"), "survey", Map.of("survey.bpmn", model.getBytes(UTF_8), "remark.form", form.getBytes(UTF_8)));
+        String number = engine.cases().startForPrincipal(user("founder"), COMPANY, "survey", Map.of(), key());
+
+        Page page = phone("founder", "en", "case/" + number);
+        page.locator(".case-needed a").click();
+        page.locator(".fjs-input").fill("None");
+        page.locator(".form-panel > .primary").click();
+
+        await().until(() -> engine.cases().nextActions(user("founder"), number).isEmpty());
+    }
+
+    @Test
     void engineEnforcesWhoMayApply() {
         Map<String, Object> foreign = new HashMap<>(application());
         foreign.put("creditCode", "91440300MA5EX0324L");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import java.util.HashMap;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -85,7 +86,10 @@ class PartyServiceTest {
     }
 
     private static void startOnEmptyDatabase(Path directory) {
-        ServiceBundle bundle = new ServiceBundle("sale", SaleModels.files(SaleModels.BPMN), Map.of());
+        Map<String, byte[]> files = new HashMap<>(SaleModels.files(SaleModels.BPMN));
+        files.compute("offer.form", (_, form) -> withPlanField(form, false));
+        files.compute("agree.form", (_, form) -> withPlanField(form, true));
+        ServiceBundle bundle = new ServiceBundle("sale", files, Map.of());
         engine = ShardedEngine.start(
                 TestEngines.config(DatabaseFixture.in(directory), bundle)
                         .withTimers(TestTimers.FAST)
@@ -93,6 +97,12 @@ class PartyServiceTest {
                 ledger,
                 keys);
         parties = engine.service(PartyService.class);
+    }
+
+    private static byte[] withPlanField(byte[] form, boolean readOnly) {
+        return new String(form, StandardCharsets.UTF_8)
+                .replaceFirst("\\[", "[{\"type\":\"filepicker\",\"key\":\"plan\",\"readonly\":" + readOnly + "},")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Also asserts that an empty database gets the same parties from the ledger (I3), and that witnesses agree (I5). */
@@ -287,6 +297,19 @@ class PartyServiceTest {
         assertRejected("document.not-shown", () -> documents.content(seller, number, loan));
         assertRejected("document.not-shown", () -> documents.content(guarantor, number, loan));
         assertRejected("document.not-shown", () -> documents.content(buyer, number, deed));
+    }
+
+    @Test
+    void partyOpensTheFilesThatItsOpenTaskShows() {
+        DocumentService documents = engine.service(DocumentService.class);
+        join(buyer, "buyer");
+        join(guarantor, "guarantor");
+        String plan = documents.attachFor(seller, number, "plan", "plan.pdf", "%PDF-plan".getBytes(StandardCharsets.UTF_8), Set.of());
+
+        assertThat(documents.content(buyer, number, plan).name()).isEqualTo("plan.pdf");
+        assertRejected("document.not-shown", () -> documents.content(guarantor, number, plan));
+        complete(buyer, "agree", Map.of());
+        assertRejected("document.not-shown", () -> documents.content(buyer, number, plan));
     }
 
     @Test

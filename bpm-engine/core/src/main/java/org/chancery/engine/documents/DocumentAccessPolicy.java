@@ -23,12 +23,20 @@ import org.chancery.engine.spi.model.ProcessMetadata;
 /**
  * Decides which staff may open the applicant's documents: those with an open task for which the model grants access. By
  * default, a task grants access if its form already shows every personal field of the application. A task that
- * reviews one document opens no other.
+ * reviews one document opens no other. A party may open the applicant's files for the fields that its open task shows.
  */
 record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files) {
 
     /** Returns which documents the viewer may open. Any task may open those that answer one of its requests. */
     Predicate<DocumentRow> allowed(Connection connection, CaseViewer viewer) {
+        if (viewer.party().isPresent()) {
+            Set<String> shown = tasks.inbox(viewer.actor(), viewer.caseNumber()).stream()
+                    .flatMap(task -> formFields(task).stream())
+                    .filter(field -> field.readOnly() && field.takesFiles())
+                    .map(FormField::key)
+                    .collect(Collectors.toSet());
+            return row -> shown.contains(row.field());
+        }
         List<UserTaskService.Task> open = openTasks(viewer);
         if (grantsAccess(open, viewer)) {
             return row -> true;
@@ -100,14 +108,14 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
                 .filter(FormField::takesPersonal)
                 .map(FormField::key)
                 .toList();
-        List<String> shown =
-                fields(
-                                task.definitionId(),
-                                Optional.ofNullable(process.taskForms().get(task.element())))
-                        .stream()
+        List<String> shown = formFields(task).stream()
                         .map(FormField::key)
                         .toList();
         return !personal.isEmpty() && shown.containsAll(personal);
+    }
+
+    private List<FormField> formFields(UserTaskService.Task task) {
+        return fields(task.definitionId(), Optional.ofNullable(files.process(task.definitionId()).taskForms().get(task.element())));
     }
 
     private List<FormField> fields(String definitionId, Optional<String> form) {

@@ -4,6 +4,7 @@ import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.api.Permission.Check.NODE;
 import static org.chancery.engine.api.Permission.Check.OBJECT;
 
+import org.chancery.engine.api.AllowsAgents;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public interface OrganisationService {
 
     /** Returns the actor's permissions on a task that they can open or assign. */
     @Permission(OBJECT)
+    @AllowsAgents
     TaskPermissions taskPermissions(Actor actor, @RouteById String taskId);
 
     /**

@@ -36,7 +36,9 @@ import org.chancery.features.registers.RegisterService.Change;
 record EntryFactory(
         RegisterDeclaration declaration, FormInputValidator fields, ZoneId zone, Instant now, String source) {
 
-    private static final int MAX_DOCUMENT_BYTES = 16_000;
+    /** In UTF-16 units; the size of the column. */
+    private static final int MAX_DOCUMENT_LENGTH = 20_000;
+
     private static final int MAX_CIPHERTEXTS_LENGTH = 60_000;
     private static final int SALT_BYTES = 16;
     private static final Pattern VISIBLE = Pattern.compile("\\P{C}+");
@@ -119,7 +121,7 @@ record EntryFactory(
                         .orElse(now), // a new leader's clock may be behind
                 source,
                 "");
-        if (entry.documentText().getBytes(StandardCharsets.UTF_8).length > MAX_DOCUMENT_BYTES
+        if (entry.documentText().length() > MAX_DOCUMENT_LENGTH
                 || entry.ciphertexts().length() > MAX_CIPHERTEXTS_LENGTH) {
             problems.add(new Problem("", "register.too-large", Map.of()));
         }
