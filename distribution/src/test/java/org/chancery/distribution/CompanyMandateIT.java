@@ -203,7 +203,11 @@ class CompanyMandateIT {
                 </definitions>""";
         String form = """
                 {"type": "default", "id": "remark", "components": [{"type": "textfield", "key": "remark", "label": "Remark"}]}""";
-        engine.models().deploy(user("analyst"), "survey", Map.of("survey.bpmn", model.getBytes(UTF_8), "remark.form", form.getBytes(UTF_8)));
+        engine.models()
+                .deploy(
+                        user("analyst"),
+                        "survey",
+                        Map.of("survey.bpmn", model.getBytes(UTF_8), "remark.form", form.getBytes(UTF_8)));
         String number = engine.cases().startForPrincipal(user("founder"), COMPANY, "survey", Map.of(), key());
 
         Page page = phone("founder", "en", "case/" + number);

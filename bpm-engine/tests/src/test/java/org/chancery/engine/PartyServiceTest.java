@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import java.util.HashMap;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -304,7 +304,8 @@ class PartyServiceTest {
         DocumentService documents = engine.service(DocumentService.class);
         join(buyer, "buyer");
         join(guarantor, "guarantor");
-        String plan = documents.attachFor(seller, number, "plan", "plan.pdf", "%PDF-plan".getBytes(StandardCharsets.UTF_8), Set.of());
+        String plan = documents.attachFor(
+                seller, number, "plan", "plan.pdf", "%PDF-plan".getBytes(StandardCharsets.UTF_8), Set.of());
 
         assertThat(documents.content(buyer, number, plan).name()).isEqualTo("plan.pdf");
         assertRejected("document.not-shown", () -> documents.content(guarantor, number, plan));

@@ -108,14 +108,15 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
                 .filter(FormField::takesPersonal)
                 .map(FormField::key)
                 .toList();
-        List<String> shown = formFields(task).stream()
-                        .map(FormField::key)
-                        .toList();
+        List<String> shown = formFields(task).stream().map(FormField::key).toList();
         return !personal.isEmpty() && shown.containsAll(personal);
     }
 
     private List<FormField> formFields(UserTaskService.Task task) {
-        return fields(task.definitionId(), Optional.ofNullable(files.process(task.definitionId()).taskForms().get(task.element())));
+        return fields(
+                task.definitionId(),
+                Optional.ofNullable(
+                        files.process(task.definitionId()).taskForms().get(task.element())));
     }
 
     private List<FormField> fields(String definitionId, Optional<String> form) {

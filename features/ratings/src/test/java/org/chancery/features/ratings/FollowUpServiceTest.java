@@ -71,7 +71,9 @@ class FollowUpServiceTest {
                 .replaceFirst("<camunda:properties>", "$0<camunda:property name='exOfficio' value='true'/>");
         try (Engine engine = start(REGISTRATION)) {
             assertThat(errors(engine, ModelFiles.read(REGISTRATION.resources())))
-                    .containsExactly("service.no-follow-up");
+                    .as("one for each of the pack's services")
+                    .hasSize(3)
+                    .containsOnly("service.no-follow-up");
             assertThatThrownBy(() -> engine.models()
                             .deploy(
                                     ANALYST,

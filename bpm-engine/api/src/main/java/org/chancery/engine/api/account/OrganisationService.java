@@ -4,12 +4,12 @@ import static org.chancery.engine.api.Actor.Role.ADMINISTRATOR;
 import static org.chancery.engine.api.Permission.Check.NODE;
 import static org.chancery.engine.api.Permission.Check.OBJECT;
 
-import org.chancery.engine.api.AllowsAgents;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.AllowsAgents;
 import org.chancery.engine.api.Command;
 import org.chancery.engine.api.Permission;
 import org.chancery.engine.api.RouteById;

@@ -19,8 +19,6 @@ import org.chancery.features.attestations.dossier.DossierVerifier;
 import org.chancery.features.attestations.pki.Seal;
 import org.chancery.features.attestations.pki.SealStore;
 import org.chancery.features.attestations.pki.Signer;
-import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.WitnessPolicy;
 import org.springframework.stereotype.Component;
 
 /** Verifies anyone's dossier against this office's own keys, one at a time and within limits. Thread-safe. */
@@ -63,7 +61,7 @@ class DossierChecker {
             } finally {
                 Files.delete(file);
             }
-        } catch (IOException | MalformedTextException e) {
+        } catch (IOException e) {
             throw new EngineException.Failed("a dossier cannot be checked", e);
         } finally {
             running.release();
@@ -78,16 +76,13 @@ class DossierChecker {
         checks.increment(client, now);
     }
 
-    private DossierVerifier createVerifier() throws MalformedTextException {
+    private DossierVerifier createVerifier() {
         SealStore seals = context.office().seals();
         Seal office = seals.require(SealStore.OFFICE);
         List<X509CertificateHolder> timeAuthorities = new ArrayList<>(outsideTimeAuthorities);
         seals.find(SealStore.TIME_STAMPS)
                 .ifPresent(own -> timeAuthorities.add(own.chain().getLast()));
-        return new DossierVerifier(
-                List.of(office.chain().getLast()),
-                timeAuthorities,
-                List.of(office.certificate()),
-                WitnessPolicy.parse(keyFile.policy()));
+        return DossierVerifier.withPolicyText(
+                List.of(office.chain().getLast()), timeAuthorities, List.of(office.certificate()), keyFile.policy());
     }
 }
