@@ -85,7 +85,7 @@ class CaseDocumentsBrowserIT {
         page.keyboard().press("Enter");
         assertThat(inside).isHidden();
         page.keyboard().press("Tab");
-        assertThat(page.locator(".djs-shape[data-element-id=issue]")).isInViewport();
+        assertThat(page.locator(".djs-shape[data-element-id=confirm]")).isInViewport();
         Assertions.assertThat(screens.findings()).isEmpty();
     }
 

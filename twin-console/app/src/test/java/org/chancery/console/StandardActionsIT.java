@@ -87,6 +87,7 @@ class StandardActionsIT {
         String number = RegistrationCaseFixture.submit(console, "乌鲁木齐胡杨软件有限公司");
         Page clerk = openTask(number, "en");
         Locator request = expand(clerk, "request");
+        request.locator("textarea").clear(); // it starts with the missing documents
         request.locator("button").click();
         assertThat(request.locator(".field-error")).isVisible();
         request.locator("textarea").fill("Send the lease.");
@@ -110,7 +111,7 @@ class StandardActionsIT {
         screens.check(applicant, "request-to-answer", "en");
 
         byte[] pdf = "%PDF-1.4 lease\n%%EOF".getBytes(StandardCharsets.UTF_8);
-        answer.locator("input[type=file]").setInputFiles(new FilePayload("lease.pdf", "application/pdf", pdf));
+        answer.locator("input[type=file]").last().setInputFiles(new FilePayload("lease.pdf", "application/pdf", pdf));
         assertThat(answer).containsText("The document was added");
         answer.getByLabel("Your answer").fill("Here is the lease.");
         answer.locator("form button").click();
