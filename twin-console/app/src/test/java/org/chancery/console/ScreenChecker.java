@@ -65,6 +65,9 @@ public final class ScreenChecker {
             "中文",
             "Powered by bpmn.io");
 
+    /** The example data varies these names, and tests leave their cases in a shared node. */
+    private static final Pattern EXAMPLE_COMPANY = Pattern.compile("乌鲁木齐\\p{IsHan}{4}有限公司");
+
     private static final Pattern HAN = Pattern.compile("\\p{IsHan}[\\p{IsHan}，。：（）、？]*");
     private static final Pattern ENGLISH = Pattern.compile("\\b[A-Za-z]{3,}( [a-z]{2,}){2,}");
     private static final Pattern KEY =
@@ -188,7 +191,7 @@ public final class ScreenChecker {
         if (!declared.startsWith(language.substring(0, 2))) {
             findings.add(name + "-" + language + ": the page declares the language " + declared);
         }
-        String uiText = pageText;
+        String uiText = EXAMPLE_COMPANY.matcher(pageText).replaceAll("");
         for (String entered : UNTRANSLATED_TEXTS) {
             uiText = uiText.replace(entered, "");
         }

@@ -34,6 +34,7 @@ class StartPagesIT {
 
     private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(60));
     private static final int SERVICES = 30;
+    private static final int REGISTRATION_SERVICES = 3;
 
     private static ConsoleFixture console;
 
@@ -45,7 +46,7 @@ class StartPagesIT {
         Engine engine = console.bean(Engine.class);
         ConsoleFixture.awaitWritable(engine);
         Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
-        for (int i = 1; i < SERVICES; i++) {
+        for (int i = 1; i <= SERVICES - REGISTRATION_SERVICES; i++) {
             String key = "permit" + i;
             String title = "Permit %02d".formatted(SERVICES - i); // not in the order of the keys
             RETRY.run(() -> engine.models()
