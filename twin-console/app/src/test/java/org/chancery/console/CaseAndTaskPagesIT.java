@@ -222,7 +222,7 @@ class CaseAndTaskPagesIT {
         assertThat(summary).not().containsText("Outcome of the check"); // a restricted fact, for registrars only
         assertThat(summary).containsText("Decision on registrationGrant");
         assertThat(summary).containsText("Name of the legal representativeChen Siyuan");
-        assertThat(summary.locator(".hint")).containsText("Identity document number of the legal representative");
+        assertThat(summary.locator(".hint")).containsText("Representative’s identity number");
         Assertions.assertThat(page.content())
                 .doesNotContain(RegistrationCaseFixture.FOUNDER_NUMBER, "13800000000", "kept in the office");
         assertThat(page.locator(".task-changes")).hasCount(0);

@@ -32,7 +32,7 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
         if (viewer.party().isPresent()) {
             Set<String> shown = tasks.inbox(viewer.actor(), viewer.caseNumber()).stream()
                     .flatMap(task -> formFields(task).stream())
-                    .filter(field -> field.readOnly() && field.takesFiles())
+                    .filter(field -> field.readOnly() && field.limits().format().equals(FormField.FILE))
                     .map(FormField::key)
                     .collect(Collectors.toSet());
             return row -> shown.contains(row.field());

@@ -432,6 +432,11 @@ public final class EngineNode implements Engine {
         gate.onCacheInvalidation(listener);
     }
 
+    /** Waits briefly until no transaction is open, so that a simulated clock does not jump in the middle of one. */
+    public void awaitIdle() {
+        NodeDatabase.awaitReturned(database);
+    }
+
     /** Runs the leader's periodic background tasks now and waits for them. For tests that control the clock. */
     public void runBackgroundTasks() {
         components.leaderTasks().runAndWait();

@@ -121,8 +121,8 @@ public final class NodeDatabase {
         }
     }
 
-    /** Lets active readers finish. */
-    private static void awaitReturned(HikariDataSource database) {
+    /** Lets open transactions finish, but waits only for a limited time. */
+    public static void awaitReturned(HikariDataSource database) {
         long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         try {
             while (database.getHikariPoolMXBean().getActiveConnections() > 0 && System.nanoTime() < deadline) {

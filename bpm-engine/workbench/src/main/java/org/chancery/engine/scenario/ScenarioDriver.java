@@ -150,12 +150,19 @@ public final class ScenarioDriver {
             identities.verifyApplicant(fields, sent);
         }
         Actor applicant = identities.chooseEligible(offered.applicants(), fields, sent);
-        if (verifies && Principal.findCompanyCode(applicant.personId()).isPresent()) {
-            identities.verify(applicant, fields, sent);
+        boolean verifiesCompany =
+                verifies && Principal.findCompanyCode(applicant.personId()).isPresent();
+        String key = UUID.randomUUID().toString();
+        if (verifiesCompany && identities.isRealUser()) { // the company cannot be given that user's number
+            addCase(environment
+                    .cases()
+                    .startForPrincipal(identities.applicant(), applicant.personId(), service, sent, key));
+        } else {
+            if (verifiesCompany) {
+                identities.verify(applicant, fields, sent);
+            }
+            addCase(environment.cases().start(applicant, service, sent, key));
         }
-        addCase(environment
-                .cases()
-                .start(applicant, service, sent, UUID.randomUUID().toString()));
         jobs.runUntilIdle();
     }
 

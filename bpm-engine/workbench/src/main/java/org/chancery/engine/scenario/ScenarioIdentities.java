@@ -80,6 +80,11 @@ final class ScenarioIdentities {
                 .findFirst();
     }
 
+    /** Returns whether someone can sign in as the applicant. */
+    boolean isRealUser() {
+        return findRealUser(accounts().findByPersonId(applicant().personId())).isPresent();
+    }
+
     void verifyApplicant(String identifier) {
         chooseApplicant(identifier);
         verify(applicant(), Optional.empty(), Optional.of(identifier));

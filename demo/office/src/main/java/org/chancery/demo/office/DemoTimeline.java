@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.function.Consumer;
 import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
@@ -45,11 +46,15 @@ final class DemoTimeline {
     synchronized void advanceTo(Instant end) {
         EngineNode node = (EngineNode) shards.engine(ShardRegistry.MAIN);
         ScenarioPlayer player = new ScenarioPlayer(engine, node.processEngine(), engine.ledger(), clock);
+        Consumer<Instant> jump = time -> {
+            node.awaitIdle(); // witnesses report a record whose events have different times
+            clock.jumpTo(time);
+        };
         for (Instant morning = nextMorning(); !morning.isAfter(end); morning = nextMorning()) {
-            player.advanceTo(morning, clock::jumpTo);
+            player.advanceTo(morning, jump);
             node.runBackgroundTasks();
         }
-        player.advanceTo(end, clock::jumpTo);
+        player.advanceTo(end, jump);
     }
 
     private Instant nextMorning() {

@@ -48,8 +48,7 @@ class ServiceManualTest {
         assertThat(page.select("#law tr").eachText())
                 .anyMatch(row -> row.matches("Social Insurance Law, Art 57 \\d+.*"));
         assertThat(page.select("#decisions").text()).contains("The first matching row", "Complete and in due form");
-        assertThat(page.select("#forms tr:contains(Identity document number of the agent)")
-                        .text())
+        assertThat(page.select("#forms tr:contains(Agent’s identity number)").text())
                 .contains("Required", "GB 11643", "Personal, encrypted");
         assertThat(page.select("a").eachAttr("href")).allMatch(link -> page.getElementById(link.substring(1)) != null);
         assertThat(page.text()).contains(REGISTRATION.hash()).doesNotContain("documentation.", "DRAFT");

@@ -90,21 +90,21 @@ public record DossierVerifier(
             Optional<ProvenStatus> status,
             List<Finding> findings) {
 
-        /** @throws IllegalArgumentException if the text is not a witness policy */
-        public static DossierVerifier withPolicyText(
-                List<X509CertificateHolder> authorities,
-                List<X509CertificateHolder> timeAuthorities,
-                List<X509CertificateHolder> officeSeals,
-                String policy) {
-            try {
-                return new DossierVerifier(authorities, timeAuthorities, officeSeals, WitnessPolicy.parse(policy));
-            } catch (MalformedTextException e) {
-                throw new IllegalArgumentException("not a witness policy", e);
-            }
-        }
-
         private static Result unsealed(String file, Problem problem) {
             return new Result(Optional.empty(), new TreeMap<>(), Optional.empty(), List.of(new Finding(file, problem)));
+        }
+    }
+
+    /** @throws IllegalArgumentException if the text is not a witness policy */
+    public static DossierVerifier withPolicyText(
+            List<X509CertificateHolder> authorities,
+            List<X509CertificateHolder> timeAuthorities,
+            List<X509CertificateHolder> officeSeals,
+            String policy) {
+        try {
+            return new DossierVerifier(authorities, timeAuthorities, officeSeals, WitnessPolicy.parse(policy));
+        } catch (MalformedTextException e) {
+            throw new IllegalArgumentException("not a witness policy", e);
         }
     }
 

@@ -466,7 +466,9 @@ class RegisterConsoleIT {
                 engine.service(ModelCheckService.class).check(analyst, added);
         assertThat(List.of(checked.errors(), checked.warnings(), checked.exceptions()))
                 .allMatch(List::isEmpty);
-        assertThat(checked.publications()).map(finding -> finding.resource()).containsExactly("streets.register");
+        assertThat(checked.publications())
+                .map(finding -> finding.resource())
+                .containsExactly("banks.register", "districts.register", "streets.register");
         assertThat(added.texts().get("wells.register")).contains("\"documents\": {\"certificate\"");
         page.locator("#setting-register-name-en").fill("Wells");
         page.locator("#setting-register-custodian").selectOption("");
