@@ -156,7 +156,7 @@ class ServiceRatingScenarioIT {
     void followUpAcceptsNoApplications() {
         assertThat(fixture.engine().models().services())
                 .map(ModelService.Service::key)
-                .containsExactly("est");
+                .containsExactly("est", "registration-change", "registration-close");
         assertThatThrownBy(() -> fixture.engine()
                         .cases()
                         .start(ScenarioEngineFixture.APPLICANT, RatingService.FOLLOW_UP, Map.of(), "k"))

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the business registration scenarios on the real engine with three voters. */
+/** Runs the scenarios that found a company on the real engine with three voters. */
 @Tag(Suite.CLUSTER)
 class BusinessRegistrationScenarioIT {
 
@@ -59,6 +59,9 @@ class BusinessRegistrationScenarioIT {
                         .hasSizeGreaterThan(50)
                         .allSatisfy(moment -> assertThat(open.historicView(moment))
                                 .as("%s as it stood after leaf %d", moment.number(), moment.leaf())
+                                .usingRecursiveComparison()
+                                // It tells what the account holds now, and later scenarios change the identity.
+                                .ignoringFields("fields.verification")
                                 .isEqualTo(moment.view()));
                 RegistrationHistoryAssertions.assertReproducible(open.engine());
                 AuditReport report = open.audit();
@@ -110,8 +113,11 @@ class BusinessRegistrationScenarioIT {
                 .toList();
     }
 
+    /** Changes and closures all load one company, so each needs the empty register that a sandbox gives it. */
     static List<String> scenarios() {
-        return ScenarioEngineFixture.scenarios(BUNDLE);
+        return ScenarioEngineFixture.scenarios(BUNDLE).stream()
+                .filter(file -> !BUNDLE.scenarios().get(file).contains("files for registration-"))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")
