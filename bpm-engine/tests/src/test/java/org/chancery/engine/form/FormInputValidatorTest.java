@@ -167,6 +167,23 @@ class FormInputValidatorTest {
     }
 
     @Test
+    void maximumFollowsEarlierAnswersHoweverTheyAreTyped() throws Exception {
+        String schema = """
+                {"id": "claim", "components": [
+                  {"type": "number", "key": "rent"},
+                  {"type": "number", "key": "amount", "properties": {"computedMax": "12 * rent"}}]}""";
+        FormSchema form = FormSchema.parse(schema);
+
+        assertThat(input.validate(form, Map.of("rent", 1500, "amount", 18000))).containsKey("amount");
+        assertThat(problems(form, Map.of("rent", "1,500", "amount", "18000.01")))
+                .containsExactly(new Problem("amount", "field.max", Map.of("max", new BigDecimal("18000"))));
+        assertThat(problems(form, Map.of("rent", "much", "amount", 1)))
+                .containsExactly(new Problem("rent", "field.number", Map.of()));
+        assertThatThrownBy(() -> FormSchema.parse(schema.replace("12 * rent", "12 * rant")))
+                .isInstanceOf(FormSchema.MalformedException.class);
+    }
+
+    @Test
     void requiredBoxHasToBeTicked() throws Exception {
         FormSchema form = FormSchema.parse(
                 FORM.replace("\"key\":\"agreed\"", "\"key\":\"agreed\",\"validate\":{\"required\":true}"));

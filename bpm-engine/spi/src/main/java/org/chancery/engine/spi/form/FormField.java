@@ -151,6 +151,7 @@ public record FormField(
      *
      * @param required whether a value is always required
      * @param requiredIf the choice that makes a value required
+     * @param computedMax a further maximum, which is computed from the answers before it
      * @param decimals the maximum number of decimal places
      * @param total for a number in a list, the sum that it must reach with all other such numbers of the form
      * @param format {@code email}, {@code phone}, {@link #FILE}, or anything else for free text
@@ -164,6 +165,7 @@ public record FormField(
             Optional<Pattern> pattern,
             Optional<BigDecimal> min,
             Optional<BigDecimal> max,
+            Optional<CompiledExpression> computedMax,
             OptionalInt decimals,
             Optional<BigDecimal> total,
             String format,
@@ -186,6 +188,7 @@ public record FormField(
                 Optional.empty(),
                 OptionalInt.empty(),
                 OptionalInt.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -231,6 +231,7 @@ public final class FormInputValidator {
             boolean required = !hidden && isRequired(field, entered);
             if (!hidden && raw != null && !isEmpty(raw) && !(required && isUnticked(field, raw))) {
                 convert(field, name, raw, shown, problems).ifPresent(value -> values.put(field.key(), value));
+                findExcess(field, name, values, shown).ifPresent(problems::add);
             } else if (required) {
                 problems.add(problem(name, "field.required"));
             } else if ((given || hidden) && prefix.isEmpty() && field.personal()) {
@@ -239,6 +240,23 @@ public final class FormInputValidator {
         }
         reportUnknown(remaining.keySet(), prefix, problems);
         return values;
+    }
+
+    /** Compares a number with its computed maximum. There is none while an answer that it reads is missing or wrong. */
+    private static Optional<Problem> findExcess(
+            FormField field, String name, Map<String, Object> values, ShownValues shown) {
+        try {
+            return field.limits()
+                    .computedMax()
+                    .map(max -> max.evaluate(values::get, ZoneOffset.UTC, shown.spent()::addAndGet))
+                    .filter(Number.class::isInstance)
+                    .map(max -> new BigDecimal(max.toString()))
+                    .filter(max -> values.get(field.key()) instanceof Number number
+                            && new BigDecimal(number.toString()).compareTo(max) > 0)
+                    .map(max -> new Problem(name, "field.max", Map.of("max", max)));
+        } catch (EngineException unusableInput) {
+            return Optional.empty();
+        }
     }
 
     /** Returns a value as form-js holds it, since its conditions must give the same answer here. */

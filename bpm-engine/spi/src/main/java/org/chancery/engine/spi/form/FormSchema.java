@@ -126,6 +126,9 @@ public record FormSchema(String id, List<FormField> fields) {
                 parseFields(root.path("components"), List.of(), parties.getOrDefault(id, FormField.APPLICANT));
         Set<String> keys = new HashSet<>();
         for (FormField field : fields) {
+            if (!field.limits().computedMax().stream().allMatch(max -> keys.containsAll(max.variableNames()))) {
+                throw new MalformedException("form.bound", field.key()); // it reads only the fields before it
+            }
             if (!keys.add(field.key())) {
                 throw new MalformedException("form.key-twice", field.key());
             }
@@ -419,6 +422,9 @@ public record FormSchema(String id, List<FormField> fields) {
                                     .orElseThrow(() -> new PatternSyntaxException("too complex"))),
                     parseNumber(validate.path("min")),
                     parseNumber(validate.path("max")),
+                    Optional.of(component.at("/properties/computedMax").asString(""))
+                            .filter(text -> !text.isBlank())
+                            .map(CompiledExpression::parse),
                     parseLength(component.path("decimalDigits")),
                     parseNumber(component.at("/properties/total")),
                     component.path("type").asString("").equals("filepicker")
@@ -428,7 +434,7 @@ public record FormSchema(String id, List<FormField> fields) {
                     hiddenIf);
         } catch (PatternSyntaxException e) {
             throw new MalformedException("form.pattern", key);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException | EngineException.NotPermitted e) {
             throw new MalformedException("form.bound", key);
         }
     }
