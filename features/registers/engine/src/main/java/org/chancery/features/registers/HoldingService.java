@@ -77,6 +77,10 @@ public interface HoldingService {
     @Permission(NODE)
     Map<String, Map<String, Object>> findEntries(RegisterDeclaration register, String identifier);
 
+    /** Returns a person's holdings in one register, as the current command sees them. */
+    @Permission(NODE)
+    List<Holding> findHoldings(String register, String identifier);
+
     /** Reads the entries that have changed, so that the next query need not wait for that. */
     @Permission(NODE)
     void updateIndex();

@@ -55,6 +55,7 @@ public record RegisterDeclaration(
      * Names the holder of each entry, and what they see of it.
      *
      * @param field has a person's identity number or a company's code
+     * @param coHolders further fields with identity numbers, whose people hold the entry too
      * @param title the field that names an entry; by default its key
      * @param columns further fields that the holder sees; none is personal
      * @param details another register of the pack with the same keys, which may supply the title and columns
@@ -63,6 +64,7 @@ public record RegisterDeclaration(
      */
     public record HolderRule(
             String field,
+            List<String> coHolders,
             String title,
             List<String> columns,
             Optional<String> details,

@@ -117,8 +117,8 @@ final class DeclarationParser {
     /** The deployment checks the title and the columns, because they may be in another register. */
     private static RegisterDeclaration.HolderRule holder(JsonNode rule, String key, FormSchema form) {
         rule.propertyNames()
-                .forEach(name ->
-                        require(name.matches("field|title|columns|details|uniqueBy|companies"), HOLDER_ERROR, name));
+                .forEach(name -> require(
+                        name.matches("field|coHolders|title|columns|details|uniqueBy|companies"), HOLDER_ERROR, name));
         Optional<FormField> field = form.field(rule.path("field").asString(""))
                 .filter(found -> found.identifiesPerson() || found.kind() == FormField.Kind.TEXT && !found.personal());
         require(field.isPresent(), HOLDER_ERROR, "field");
@@ -126,6 +126,15 @@ final class DeclarationParser {
                 .forEach(name -> require(
                         form.field(name).filter(found -> !found.personal()).isPresent(), HOLDER_ERROR, name));
         boolean companies = rule.path("companies").booleanValue(false);
+        list(rule, "coHolders")
+                .forEach(name -> require(
+                        !companies
+                                && field.get().identifiesPerson()
+                                && form.field(name)
+                                        .filter(FormField::identifiesPerson)
+                                        .isPresent(),
+                        HOLDER_ERROR,
+                        name));
         require(
                 !companies
                         || field.get().identifiesPerson()
@@ -134,6 +143,7 @@ final class DeclarationParser {
                 "companies");
         return new RegisterDeclaration.HolderRule(
                 field.get().key(),
+                list(rule, "coHolders"),
                 JsonCodec.textOr(rule.path("title"), key),
                 list(rule, "columns"),
                 rule.optional("details").map(name -> name.asString("")),

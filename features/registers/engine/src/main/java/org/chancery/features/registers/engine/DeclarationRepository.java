@@ -47,6 +47,12 @@ record DeclarationRepository(Connection connection) {
                     && (writers().contains(process) || declaration.readers().contains(process));
         }
 
+        /** Only the declaration can allow a search by holder, even in an open register. */
+        boolean offersHoldingsTo(String process) {
+            return declaration.holder().isPresent()
+                    && (writers().contains(process) || declaration.readers().contains(process));
+        }
+
         /** Returns false for a task that would reveal something about a personal register's entry. */
         boolean supports(RegisterTask task) {
             return !declaration.personal()

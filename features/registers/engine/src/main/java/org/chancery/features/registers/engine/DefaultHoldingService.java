@@ -31,8 +31,8 @@ final class DefaultHoldingService implements HoldingService {
 
     private final ModuleContext context;
 
-    /** By the names of the register and of its holder field. */
-    private final Map<List<String>, HolderIndex> indexes = new ConcurrentHashMap<>();
+    /** By the names of the register and of its holder fields. */
+    private final Map<List<?>, HolderIndex> indexes = new ConcurrentHashMap<>();
 
     DefaultHoldingService(ModuleContext context) {
         this.context = context;
@@ -85,6 +85,19 @@ final class DefaultHoldingService implements HoldingService {
                         .findInCommand(connection, identifier, today())
                         .filter(entry -> !entry.closed())
                         .collect(Collectors.toMap(EntryVersion::key, EntryVersion::values)));
+    }
+
+    @Override
+    public List<Holding> findHoldings(String register, String identifier) {
+        return context.transactions()
+                .run(connection -> new DeclarationRepository(connection)
+                        .find(register).stream()
+                                .flatMap(declared -> index(declared.declaration())
+                                        .findInCommand(connection, identifier, today())
+                                        .filter(entry -> !entry.closed())
+                                        .limit(MAX_PER_REGISTER)
+                                        .map(entry -> toHolding(connection, declared, entry, List.of())))
+                                .toList());
     }
 
     private String findIdentifier(Actor user) {
@@ -210,8 +223,9 @@ final class DefaultHoldingService implements HoldingService {
     }
 
     private HolderIndex index(RegisterDeclaration register) {
-        String field = rule(register).field();
-        return indexes.computeIfAbsent(List.of(register.name(), field), _ -> new HolderIndex(register.name(), field));
+        List<String> fields = Stream.concat(Stream.of(rule(register).field()), rule(register).coHolders().stream())
+                .toList();
+        return indexes.computeIfAbsent(List.of(register.name(), fields), _ -> new HolderIndex(register.name(), fields));
     }
 
     private static HolderRule rule(RegisterDeclaration register) {

@@ -24,16 +24,16 @@ final class HolderIndex {
     private static final int BATCH_SIZE = 500;
 
     private final String register;
-    private final String field;
+    private final List<String> fields;
 
     /** Also has entries that have since changed hands, so each match is read again. */
     private final Map<Long, Set<String>> keysByHolder = new HashMap<>();
 
     private String position = "";
 
-    HolderIndex(String register, String field) {
+    HolderIndex(String register, List<String> fields) {
         this.register = register;
-        this.field = field;
+        this.fields = fields;
     }
 
     /** Returns the entries that name this holder on the day, including closed ones, in the order of their keys. */
@@ -41,14 +41,12 @@ final class HolderIndex {
         EntryRepository entries = new EntryRepository(connection, register);
         return findKeys(connection, identifier, today).stream()
                 .flatMap(key -> entries.find(key, today, Optional.empty()).stream())
-                .filter(entry -> findHolder(entry, field)
-                        .filter(identifier::equalsIgnoreCase)
-                        .isPresent());
+                .filter(entry -> findHolders(entry).anyMatch(identifier::equalsIgnoreCase));
     }
 
     /** Like {@link #find}, but does not remember the changes that it reads, because they may be rolled back. */
     Stream<EntryVersion> findInCommand(Connection connection, String identifier, LocalDate today) {
-        HolderIndex copy = new HolderIndex(register, field);
+        HolderIndex copy = new HolderIndex(register, fields);
         synchronized (this) {
             copy.position = position;
             copy.keysByHolder.put(
@@ -60,6 +58,10 @@ final class HolderIndex {
     /** Returns nothing if the holder was erased. */
     static Optional<String> findHolder(EntryVersion entry, String field) {
         return entry.read(field).map(Object::toString);
+    }
+
+    private Stream<String> findHolders(EntryVersion entry) {
+        return fields.stream().flatMap(field -> findHolder(entry, field).stream());
     }
 
     private synchronized Set<String> findKeys(Connection connection, String identifier, LocalDate today) {
@@ -82,8 +84,8 @@ final class HolderIndex {
         List<EntryVersion> versions = entries.history(key, Integer.MAX_VALUE, 1);
         while (!versions.isEmpty()) {
             EntryVersion version = versions.getFirst();
-            findHolder(version, field)
-                    .ifPresent(holder -> keysByHolder
+            findHolders(version)
+                    .forEach(holder -> keysByHolder
                             .computeIfAbsent(hash(holder), _ -> new TreeSet<>())
                             .add(key));
             versions = version.validFrom().isAfter(today) ? entries.history(key, version.version(), 1) : List.of();

@@ -108,6 +108,12 @@ final class RegisterDeployer {
         for (Task task : pack.tasks()) {
             if (task.template() instanceof RegisterTask step) {
                 checkTask(task, step);
+            } else if (task.template() instanceof FindHoldingsTask step
+                    && find(step.register())
+                            .filter(found -> found.offersHoldingsTo(task.process()))
+                            .isEmpty()) {
+                findings.add(new Finding(
+                        task.file(), task.element(), "entry-task.holdings", Map.of("register", step.register())));
             }
         }
         pack.forms().forEach((key, form) -> form.allFields().forEach(field -> checkField(key, field)));

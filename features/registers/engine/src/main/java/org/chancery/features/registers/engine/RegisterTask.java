@@ -44,7 +44,7 @@ record RegisterTask(
         Optional<String> party)
         implements TemplateTask {
 
-    private static final Property REGISTER =
+    static final Property REGISTER =
             Property.required("registerName", TemplateProperties.CODE).withChoices(".register");
     private static final Property KEY = Property.required("entryKey", TemplateProperties.VARIABLE);
     private static final Property VALUES = Property.optional("entryValues", TemplateProperties.MAPPINGS);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.ModelRefused.Finding;
 import org.chancery.engine.api.node.EngineServices;
@@ -163,7 +164,8 @@ public final class RegistersModule
 
     @Override
     public List<TaskTemplate> taskTemplates() {
-        return RegisterTask.TEMPLATES;
+        return Stream.concat(RegisterTask.TEMPLATES.stream(), Stream.of(FindHoldingsTask.TEMPLATE))
+                .toList();
     }
 
     @Override
