@@ -44,6 +44,10 @@ public interface SignatureService {
     @Command("signatures.sign")
     void sign(Actor actor, @RouteByCase String caseNumber, int number, PasskeySignature signature);
 
+    /** Returns the id of the user's open task that asks for nothing but their signature on this document. */
+    @Permission(OBJECT)
+    Optional<String> findSigningTask(Actor actor, @RouteByCase String caseNumber, String document);
+
     /**
      * @param number counted from 1 within the case
      * @param name the model's text {@code document.NAME.title} translates it

@@ -136,10 +136,18 @@ class SigningPanel extends Div implements ConsoleModule.CasePanel {
                                                     made.clientData(),
                                                     made.signature()));
                             show(caseNumber, context.signatures().list(CurrentUser.actor(), caseNumber));
-                            feedback.show(MessageBanner.done(
-                                    getTranslation("signing.done"), getTranslation("signing.done.text")));
+                            submitTask(caseNumber, document);
                         }),
                         failure -> feedback.show(MessageBanner.problem(
                                 getTranslation("signing.cancelled"), getTranslation("signing.cancelled.text"))));
+    }
+
+    /** Completes the task that asked for the signature, unless it has questions too. */
+    private void submitTask(String caseNumber, Summary document) {
+        Optional<String> task = context.signatures().findSigningTask(CurrentUser.actor(), caseNumber, document.name());
+        task.ifPresent(id -> context.engine().tasks().complete(CurrentUser.actor(), id, Map.of()));
+        feedback.show(MessageBanner.done(
+                getTranslation("signing.done"), task.isPresent() ? "" : getTranslation("signing.done.text")));
+        task.flatMap(_ -> getUI()).ifPresent(page -> page.navigate("case/" + caseNumber)); // the task's page is gone
     }
 }

@@ -14,10 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
+import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.disclosure.DataRequest;
+import org.chancery.engine.spi.form.FormField;
+import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.features.attestations.SignatureService;
 import org.chancery.features.attestations.engine.PreparedDocumentRepository.Document;
 import org.chancery.features.attestations.engine.PreparedDocumentRepository.Signed;
@@ -96,6 +99,29 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
                 && view.repository().findLatest(details.name()).equals(Optional.of(document));
         return new Summary(
                 document.number(), details.name(), details.definitionId(), details.signers(), signed, sealed, canSign);
+    }
+
+    @Override
+    public Optional<String> findSigningTask(Actor actor, String caseNumber, String document) {
+        UserTaskService tasks = context.module().services().direct().service(UserTaskService.class);
+        return tasks.inbox(actor, caseNumber).stream()
+                .filter(task -> task.group().isEmpty() && asksOnlyForSignature(task, document))
+                .map(UserTaskService.Task::id)
+                .findFirst();
+    }
+
+    private boolean asksOnlyForSignature(UserTaskService.Task task, String document) {
+        ProcessMetadata process = context.module().models().process(task.definitionId());
+        return process.flows().stream()
+                        .anyMatch(flow -> flow.source().equals(task.element())
+                                && process.templates().get(flow.target()) instanceof CheckSignatureTask check
+                                && check.document().equals(document))
+                && context.module()
+                        .models()
+                        .forms(task.definitionId())
+                        .filter(form -> form.id().equals(process.taskForms().get(task.element())))
+                        .flatMap(form -> form.fields().stream())
+                        .allMatch(FormField::readOnly);
     }
 
     private static String alias(Signed seal) {
