@@ -160,9 +160,9 @@ public class ApplicationFormView extends AbstractConsoleView
         String schema = engine.models().form(service.definitionId(), service.startForm());
         steps = new ApplicationSteps(KnownFacts.of(schema, submitter.fixedValues()), t("apply.details"));
         Map<String, String> linked = findLinkedEntry(parameters);
-        boolean picks = !submitter.isAtCounter()
-                && parameters.getSingleParameter(TYPED_PARAMETER).isEmpty()
-                && steps.offerOwnEntries(this::listOwnEntries);
+        boolean mayPick = !submitter.isAtCounter()
+                && parameters.getSingleParameter(TYPED_PARAMETER).isEmpty();
+        boolean picks = mayPick && steps.offerOwnEntries(this::listOwnEntries);
         Optional<ApplicationDraftService.Draft> draft = anyDraft.filter(
                         saved -> saved.values().entrySet().containsAll(linked.entrySet()))
                 .filter(saved -> Objects.equals(
@@ -198,6 +198,12 @@ public class ApplicationFormView extends AbstractConsoleView
         try {
             submitter.requireEligible(
                     service.applicants(), texts.outline(service.definitionId()).assurance(), clock.instant());
+            if (mayPick) {
+                Map<String, String> pack = texts.get(service.definitionId(), getLocale());
+                steps.findLookupKeys().stream()
+                        .filter(key -> pack.containsKey("none." + key))
+                        .forEach(key -> add(MessageBanner.note(t("apply.none"), pack.get("none." + key))));
+            }
             add(form, Widgets.hint(t("apply.lead")));
             if (picks) {
                 Location typed = new Location(

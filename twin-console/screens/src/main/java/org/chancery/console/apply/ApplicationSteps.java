@@ -157,6 +157,14 @@ final class ApplicationSteps {
         return changed;
     }
 
+    /** Returns the keys of the fields that still have a lookup, and not a choice among the applicant's entries. */
+    List<String> findLookupKeys() {
+        return fieldsOf(schema)
+                .filter(field -> field.path("properties").has("lookup"))
+                .map(ApplicationSteps::key)
+                .toList();
+    }
+
     static String key(JsonNode field) {
         return field.path("key").asString(field.path("path").asString(""));
     }

@@ -83,15 +83,13 @@ class CaseOutcomePanel extends Section {
                     .flatMap(key -> filled.stream().filter(field -> field.name().equals(key)))
                     .toList();
         }
-        return switch (status) {
-            case GRANTED, GRANTED_IN_PART, COMPLETED ->
-                filled.stream()
-                        .filter(field -> outline.fields().get(field.name()) instanceof ServiceOutline.Field declared
-                                && declared.result()
-                                && declared.source() == ServiceOutline.Source.COMPUTED)
-                        .toList();
-            default -> List.of();
-        };
+        boolean calledOff = status == Status.WITHDRAWN || status == Status.TERMINATED;
+        return filled.stream()
+                .filter(field -> outline.fields().get(field.name()) instanceof ServiceOutline.Field declared
+                        && declared.result()
+                        && declared.source() == ServiceOutline.Source.COMPUTED)
+                .filter(field -> !calledOff || outline.reasonFields().contains(field.name()))
+                .toList();
     }
 
     private void addAdvice(String key, Map<String, String> pack) {

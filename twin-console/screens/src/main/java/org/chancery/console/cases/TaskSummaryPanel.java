@@ -140,7 +140,12 @@ public class TaskSummaryPanel extends Div {
             problems.add(new ListItem(values.texts().getOrDefault("warning." + annotation.field(), label)));
         }
         if (annotation.showsEntry() && annotation.entry().isEmpty()) {
-            problems.add(new ListItem(getTranslation("summary.no-entry", label)));
+            String expected = values.texts().get("absent." + annotation.field());
+            if (expected == null) {
+                problems.add(new ListItem(getTranslation("summary.no-entry", label)));
+            } else {
+                section(getTranslation("summary.entry", label)).addItem(label, expected);
+            }
         }
         annotation.entry().filter(entry -> !entry.columns().isEmpty()).ifPresent(entry -> {
             boolean fromPack = !entry.definitionId().isEmpty();
