@@ -176,7 +176,7 @@ class CompanyMandateIT {
                 .locator("a[href*=property-transfer]")
                 .click();
 
-        assertThat(page.locator("input[type=radio]")).hasCount(2);
+        assertThat(page.locator("input[type=radio][id*=c-unitNumber]")).hasCount(2);
         assertThat(page.getByLabel(HOME)).isChecked();
         screens.check(page, "pick-own-home", language);
         page.navigate("apply/form/tender-objection");

@@ -124,6 +124,10 @@ class DocumentScreensIT {
                                 120.5,
                                 "landUse",
                                 "residential",
+                                "termEnds",
+                                "2090-06-30",
+                                "ownership",
+                                "sole",
                                 "rightType",
                                 "construction"),
                         "rare");

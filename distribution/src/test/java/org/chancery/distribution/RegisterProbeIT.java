@@ -89,7 +89,8 @@ class RegisterProbeIT {
                         "land-registration",
                         "unitNumber",
                         UNITS,
-                        form(person + " location=示范路88号 area=120 landUse=residential rightType=construction"),
+                        form(person + " location=示范路88号 area=120 landUse=residential rightType=construction"
+                                + " termEnds=2090-06-30 ownership=sole"),
                         Map.of()),
                 new Probe("land-mortgage", "unitNumber", UNITS, mortgage(STRANGER_ID), accept),
                 new Probe(
@@ -109,7 +110,7 @@ class RegisterProbeIT {
                         "unitNumber",
                         UNITS,
                         form("price=1280000 handoverDays=30 sellerAccount=6200000000000002 sellerBank=999100000002"
-                                + " sellerName=何示例 sellerId=" + STRANGER_ID),
+                                + " coOwned=no rented=no sellerName=何示例 sellerId=" + STRANGER_ID),
                         Map.of("identification", "accept")),
                 new Probe("provident-fund", "unitNumber", UNITS, form(claim + " fundAccount=500100000001"), Map.of()),
                 new Probe(

@@ -127,6 +127,26 @@ class AccountPacksTest {
     }
 
     @Test
+    void onlyTheSignersOwnTaskIsCompletedByTheirSignature() {
+        Map<String, String> scenarios =
+                new HashMap<>(ShippedPacks.files("property-transfer").filterBySuffix(ModelFiles.SCENARIO));
+        String sale = scenarios.get("co-owned-home.scenario").replace("GB00002", "GB00079");
+        scenarios.put("signing.scenario", sale.substring(0, sale.indexOf("party buyer signs")));
+        Function<String, Actor> actors = name -> withSuffix(ScenarioActors.named(name), "-signing");
+        new ScenarioPlayer(NODE, NODE.processEngine(), NODE.ledger(), CLOCK)
+                .play("property-transfer", scenarios, "signing.scenario", 3, actors);
+        Actor buyer = actors.apply("party:buyer");
+        String number = NODE.cases().list(buyer, "", 0, 1).getFirst().number();
+        SignatureService signatures = NODE.service(SignatureService.class);
+
+        assertThat(signatures.findSigningTask(buyer, number, "contract"))
+                .contains(NODE.tasks().inbox(buyer, number).getFirst().id());
+        assertThat(signatures.findSigningTask(buyer, number, "other")).isEmpty();
+        assertThat(signatures.findSigningTask(actors.apply("party:coowner"), number, "contract"))
+                .isEmpty();
+    }
+
+    @Test
     void saleWaitsForThePaymentAndNotForAnOptionalWithdrawal() {
         Map<String, String> scenarios =
                 new HashMap<>(ShippedPacks.files("property-transfer").filterBySuffix(ModelFiles.SCENARIO));
@@ -170,7 +190,7 @@ class AccountPacksTest {
         String sold = NODE.cases().list(buyer, "", 0, 1).getFirst().number();
         assertThat(NODE.service(SignatureService.class).get(buyer, sold, 1).text())
                 .contains("\n12. Effect.", "示范路88号", "120.5", "示例住房银行", "900,000.00", "612,345.67")
-                .contains("The property has a co-owner: 无 / No");
+                .contains("Co-owners who sell too: –", "Last day of the land use right: 2090-06-30");
         IssuedDocumentService documents = NODE.service(IssuedDocumentService.class);
         assertThat(documents.list(buyer, sold))
                 .map(document -> documents.get(buyer, document.code()).fields().toString())

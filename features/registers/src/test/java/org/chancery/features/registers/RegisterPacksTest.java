@@ -73,6 +73,10 @@ class RegisterPacksTest {
                             120,
                             "landUse",
                             "residential",
+                            "termEnds",
+                            "2090-06-30",
+                            "ownership",
+                            "sole",
                             "rightType",
                             "construction"));
             complete(engine, REGISTRAR, registration, Map.of("examination", "accept"));
