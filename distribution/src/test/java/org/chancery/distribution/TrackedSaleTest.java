@@ -20,7 +20,8 @@ class TrackedSaleTest {
                 .removeIf(name -> name.endsWith(ModelFiles.SCENARIO) && !name.matches("(usual|co-owned-home)\\..*"));
         files.merge("co-owned-home.scenario", """
                 the bank executes the orders
-                the tracker shows READ of holderId,holderName by land
+                the tracker shows READ of holderId by land
+                the tracker shows READ of holderName by land
                 the tracker shows READ of #bankAccount by bank
                 """, String::concat);
 
