@@ -62,6 +62,12 @@ public record CaseAssertion(
         }
     }
 
+    static void assertWords(List<String> expected, List<String> found) {
+        if (!sorted(expected).equals(sorted(found))) {
+            throw mismatch(sorted(expected), sorted(found));
+        }
+    }
+
     private static List<String> sorted(List<String> words) {
         return words.stream().distinct().sorted().toList();
     }

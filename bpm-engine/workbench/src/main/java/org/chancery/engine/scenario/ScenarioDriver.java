@@ -20,6 +20,7 @@ import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.identity.ActorContext;
 import org.chancery.engine.api.model.ModelService;
 import org.chancery.engine.api.sla.SlaService;
+import org.chancery.engine.api.task.FieldAnnotation;
 import org.chancery.engine.api.task.UserTaskService;
 import org.chancery.engine.deployment.DeploymentResourceCache;
 import org.chancery.engine.spi.form.FormField;
@@ -198,12 +199,7 @@ public final class ScenarioDriver {
     void complete(String actorName, String step, Map<String, Object> values, Predicate<String> mustExist) {
         Actor actor = identities.findAssignedUser(currentCase().tasks(), step).orElseGet(() -> actor(actorName));
         UserTaskService tasks = environment.tasks();
-        UserTaskService.Task task = tasks.inbox(actor, currentCase().number()).stream()
-                .filter(open -> open.element().equals(step))
-                .findFirst()
-                .orElseThrow(() -> currentCase().openSteps().contains(step)
-                        ? new ScenarioStepException("scenario.not-assignee", "step", step, "who", actorName)
-                        : notOpen(step));
+        UserTaskService.Task task = requireTask(actor, actorName, step);
         List<FormField> fields = parseFields(tasks.open(actor, task.id()).form());
         Map<String, Object> sent = ScenarioValueCodec.toFormValues(fields, values);
         sent.keySet()
@@ -214,6 +210,28 @@ public final class ScenarioDriver {
         }
         tasks.complete(actor, task.id(), sent);
         jobs.runUntilIdle();
+    }
+
+    /** Returns the fields whose {@code warnIf} holds in an open task. */
+    List<String> findWarnings(String actorName, String step) {
+        Actor actor = actor(actorName);
+        return environment
+                .tasks()
+                .open(actor, requireTask(actor, actorName, step).id())
+                .annotations()
+                .stream()
+                .filter(FieldAnnotation::warning)
+                .map(FieldAnnotation::field)
+                .toList();
+    }
+
+    private UserTaskService.Task requireTask(Actor actor, String actorName, String step) {
+        return environment.tasks().inbox(actor, currentCase().number()).stream()
+                .filter(open -> open.element().equals(step))
+                .findFirst()
+                .orElseThrow(() -> currentCase().openSteps().contains(step)
+                        ? new ScenarioStepException("scenario.not-assignee", "step", step, "who", actorName)
+                        : notOpen(step));
     }
 
     /** Passes the applicant's invitation to the party, who accepts it. */

@@ -165,6 +165,8 @@ public final class ScenarioInterpreter {
                                 defaultService(),
                                 ScenarioValueCodec.override(defaultValues(), values),
                                 !line.argument(1).startsWith("identity.")));
+            case WARNS ->
+                CaseAssertion.assertWords(line.words(2), driver.findWarnings(line.argument(0), line.argument(1)));
             case STEP_REJECTED ->
                 assertRejected(line, 2, () -> driver.complete(line.argument(0), line.argument(1), values));
             default ->

@@ -38,6 +38,9 @@ enum ScenarioSentence implements SentenceSyntax {
 
     APPLICATION_REJECTED("filing is refused at <field> with <code> if", "如下申请在 <字段> 因 <代码> 被退回"),
     STEP_REJECTED("<group>'s <step> is refused at <field> with <code> if", "<部门> 如下办理 <环节> 在 <字段> 因 <代码> 被退回"),
+    WARNS(
+            "<group>'s <step> warns of <fields>|<group>'s <step> has no warning",
+            "<部门> 办理 <环节> 时被提示 <字段>|<部门> 办理 <环节> 时没有提示"),
     OPEN("open: <steps>|open:", "待办： <各环节>|没有待办"),
     REACHED("just reached: <steps>|just reached:", "刚刚到达： <各环节>|刚才没有到达任何环节"),
     PATH("in this order: <steps>", "先后经过： <各环节>"),
