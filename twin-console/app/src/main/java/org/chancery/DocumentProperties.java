@@ -40,7 +40,7 @@ record DocumentProperties(
         @DefaultValue("600") int draftsPerHour,
         @DefaultValue("120") int commentsPerHour,
 
-        @DefaultValue({"PDF", "JPEG", "PNG", "OFD", "DOCX", "XLSX"})
+        @DefaultValue({"PDF", "JPEG", "PNG", "OFD", "DOCX", "XLSX", "TXT"})
         Set<DocumentService.Type> types,
 
         @DefaultValue("") String clamd,

@@ -22,9 +22,12 @@ import org.chancery.engine.api.document.DocumentService.Document;
 import org.chancery.engine.api.document.DocumentService.State;
 import org.chancery.engine.api.document.DocumentService.Type;
 import org.chancery.engine.api.identity.CommandIdContext;
+import org.chancery.engine.gate.ActiveSchemaVersion;
 import org.chancery.engine.persistence.AppealRepository;
 import org.chancery.engine.persistence.CaseRepository;
 import org.chancery.engine.persistence.TaskRequestRepository;
+import org.chancery.engine.rowimage.SchemaModules;
+import org.chancery.engine.rowimage.SchemaVersions;
 import org.chancery.engine.spi.cases.CaseEntity;
 import org.chancery.engine.spi.cases.CaseEventRecorder;
 import org.chancery.engine.spi.disclosure.DataRequest;
@@ -33,7 +36,7 @@ import org.chancery.engine.spi.disclosure.DisclosureGate;
 import org.chancery.engine.spi.privacy.JointSubjectKey;
 
 /**
- * Stores the documents of cases. The applicant may open all but those of parties, and a party only their own. Staff may
+ * Stores the documents of cases. The applicant may open all but those of parties and internal ones, and a party only their own. Staff may
  * open their own organisation's documents, and the applicant's and parties' if the {@link DocumentAccessPolicy} allows it.
  * The reviewer of an appeal may open what the applicant may. Other viewers may open none.
  */
@@ -90,7 +93,7 @@ record CaseDocumentStore(
                 ? viewer.is(row.by())
                         || canInspect
                         || viewer.reviewer() && row.by().equals(viewer.file().applicant())
-                : viewer.isApplicant() || viewer.reviewer() || row.isFromOrganisationOf(viewer);
+                : (viewer.isApplicant() || viewer.reviewer()) && canInspect || row.isFromOrganisationOf(viewer);
         if (!visible) {
             return row.toRedactedDocument(State.HIDDEN);
         }
@@ -152,15 +155,17 @@ record CaseDocumentStore(
             Actor actor, Actor owner, String number, String field, String name, byte[] content, Set<String> about) {
         UUID commandId = CommandIdContext.nextOrRandom();
         String id = RecordId.format(commandId);
-        record Target(Set<String> persons, boolean isRequested) {}
+        record Target(Set<String> persons, boolean isRequested, boolean isUpgraded) {}
         Target target = context.transactions().run(connection -> {
             CaseViewer author =
                     requireCanAttach(connection, context.requireViewer(connection, owner, number), content.length);
             return new Target(
                     context.parties(connection, author).subjectsForDocument(about, name),
-                    checklist.accepts(connection, author, field) || isAskedBy(connection, author, field));
+                    checklist.accepts(connection, author, field) || isAskedBy(connection, author, field),
+                    ActiveSchemaVersion.of(connection, SchemaModules.CORE) > SchemaVersions.FIRST);
         });
-        Type type = validator.requireAllowedType(content);
+        // Only a name makes a file plain text, and nodes of release 1.0.0 do not know that type.
+        Type type = validator.requireAllowedType(target.isUpgraded() ? name : "", content);
         boolean scanned = validator.scan(number, content);
         JointSubjectKey key = context.requireJointKey(target.persons());
         String address = key.contentAddress(number, content);

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.module.EngineModule;
 import org.chancery.engine.api.module.EngineModules;
 import org.chancery.engine.api.task.UserTaskService;
@@ -29,6 +30,23 @@ record DocumentAccessPolicy(UserTaskService tasks, DeploymentResourceCache files
 
     /** Returns which documents the viewer may open. Any task may open those that answer one of its requests. */
     Predicate<DocumentRow> allowed(Connection connection, CaseViewer viewer) {
+        Predicate<DocumentRow> byTask = allowedByTasks(connection, viewer);
+        boolean internal = hasInternalFiles(viewer.file());
+        boolean granted = viewer.file().status() == CaseService.Status.GRANTED;
+        return row -> viewer.isParticipant(row.by())
+                ? byTask.test(row)
+                : !internal || granted && isReviewed(connection, viewer.file(), row);
+    }
+
+    /** If a file field is among the internal facts, the applicant gets no file of staff but a reviewed and granted one. */
+    private boolean hasInternalFiles(CaseEntity file) {
+        Set<String> internal = files.process(file.definitionId()).internalFacts();
+        return files.forms(file.definitionId())
+                .flatMap(form -> form.fields().stream())
+                .anyMatch(field -> field.takesFiles() && internal.contains(field.key()));
+    }
+
+    private Predicate<DocumentRow> allowedByTasks(Connection connection, CaseViewer viewer) {
         if (viewer.party().isPresent()) {
             Set<String> shown = tasks.inbox(viewer.actor(), viewer.caseNumber()).stream()
                     .flatMap(task -> formFields(task).stream())

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.chancery.engine.api.document.DocumentService.Type;
 
 /** Detects a file's type from its content, and sanitises its name. */
@@ -22,6 +23,20 @@ final class UploadTypeDetector {
     private static final int END_LENGTH = 22;
 
     private UploadTypeDetector() {}
+
+    /** Also recognises plain text: a file that is named so and has no control characters, as in UTF-8 or GB 18030. */
+    static Optional<Type> detect(String name, byte[] content) {
+        return detect(content)
+                .or(() -> Optional.of(Type.TXT)
+                        .filter(_ -> name.toLowerCase(Locale.ROOT).endsWith(".txt") && isText(content)));
+    }
+
+    private static boolean isText(byte[] content) {
+        return content.length > 0
+                && IntStream.range(0, content.length)
+                        .map(index -> content[index] & 0xff)
+                        .allMatch(code -> code >= ' ' || Character.isWhitespace(code));
+    }
 
     static Optional<Type> detect(byte[] content) {
         if (startsWith(content, "%PDF-")) {

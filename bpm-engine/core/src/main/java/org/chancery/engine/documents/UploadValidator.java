@@ -16,11 +16,11 @@ record UploadValidator(DocumentPolicy rules) {
     private static final Logger LOG = LoggerFactory.getLogger(UploadValidator.class);
 
     /** @throws NotPermitted if the file is too large or its type is not allowed */
-    Type requireAllowedType(byte[] content) {
+    Type requireAllowedType(String name, byte[] content) {
         if (content.length > rules.maxBytes()) {
             throw new NotPermitted("document.too-large", Map.of("most", rules.maxBytes() / 1024));
         }
-        return UploadTypeDetector.detect(content)
+        return UploadTypeDetector.detect(name, content)
                 .filter(rules.types()::contains)
                 .orElseThrow(() -> {
                     String allowed =

@@ -45,6 +45,15 @@ class UploadTypeDetectorTest {
     }
 
     @Test
+    void plainTextNeedsItsNameAndNoControlCharacters() {
+        byte[] text = "借条\r\n\t5,000 元".getBytes(StandardCharsets.UTF_8);
+        assertThat(UploadTypeDetector.detect("loan.TXT", text)).contains(Type.TXT);
+        assertThat(UploadTypeDetector.detect("loan.html", text)).isEmpty();
+        assertThat(UploadTypeDetector.detect("setup.txt", new byte[] {'M', 'Z', 0}))
+                .isEmpty();
+    }
+
+    @Test
     void nameHidesNothingAndEndsAsItsContentSays() {
         assertThat(UploadTypeDetector.sanitizeName("../../住所证明.JPEG", Type.JPEG))
                 .isEqualTo("住所证明.jpg");

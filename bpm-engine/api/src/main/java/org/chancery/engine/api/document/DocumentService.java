@@ -238,7 +238,9 @@ public interface DocumentService {
         /** GB/T 33190, in which Chinese authorities issue documents. */
         OFD("application/ofd", "ofd"),
         DOCX("application/vnd.openxmlformats-officedocument.wordprocessingml.document", "docx"),
-        XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "xlsx");
+        XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "xlsx"),
+        /** Plain text has no signature, so its name must end in {@code .txt}. */
+        TXT("text/plain", "txt");
 
         private final String mediaType;
         private final String extension;
