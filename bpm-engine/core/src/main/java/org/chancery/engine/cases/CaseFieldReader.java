@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.chancery.engine.account.AssurancePolicy;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
@@ -33,6 +34,8 @@ import org.chancery.engine.spi.privacy.JointSubjectKey;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.template.TemplateTask;
 import org.chancery.ledger.SubjectKeyStore;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the entered and decided values of a case that a user may see: start form fields, then task form fields, in form
@@ -72,7 +75,9 @@ final class CaseFieldReader {
         Map<String, Verification> identities = verifyIdentities(connection, caseEntity, rows, variables);
         return readDisclosed(caseEntity, visibility, filter, variables, rows).stream()
                 .map(field -> field.with(identities.getOrDefault(
-                        PersonalFieldRepository.fieldKey(field.name()), Verification.NOT_APPLICABLE)))
+                        field.name(),
+                        identities.getOrDefault(
+                                PersonalFieldRepository.fieldKey(field.name()), Verification.NOT_APPLICABLE))))
                 .toList();
     }
 
@@ -116,8 +121,29 @@ final class CaseFieldReader {
                             value))
                     .isPresent();
             results.put(field.key(), verified ? Verification.VERIFIED : Verification.TYPED);
+            if (entered.containsKey(field.key()) && !variables.containsKey(field.key())) {
+                entered.get(field.key()).entries().forEach((index, entry) -> {
+                    if (Stream.concat(Stream.of(applicant), parties.values().stream())
+                            .map(person -> profiles.computeIfAbsent(person, assurance::findProfile))
+                            .anyMatch(profile -> entry.value()
+                                    .filter(row -> describes(row, field, profile))
+                                    .isPresent())) {
+                        results.put(CaseSubjectIds.entryName(field.key(), index), Verification.VERIFIED);
+                    }
+                });
+            }
         }
         return results;
+    }
+
+    /** Returns whether a row in a list of persons, as JSON, has the profile's verified number and its name. */
+    private static boolean describes(String row, FormField list, UserAccount.Profile profile) {
+        JsonNode cells = JsonMapper.shared().readTree(row);
+        return list.items().stream()
+                        .filter(FormField::identifiesPerson)
+                        .anyMatch(item ->
+                                profile.hasIdentifier(cells.path(item.key()).asString("")))
+                && cells.valueStream().anyMatch(cell -> cell.isString() && profile.hasName(cell.asString()));
     }
 
     private List<Field> readDisclosed(

@@ -106,6 +106,7 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
                 .orElse(Map.of());
         add(nextSteps(serviceTexts));
         summary.statutory()
+                .filter(limit -> !summary.promised().equals(Optional.of(limit)))
                 .ifPresent(limit -> add(paragraph("hint", t("applied.statutory", time.longDate(limit, getLocale())))));
         add(new Paragraph(t("applied.action-needed")));
         code.ifPresent(any -> add(new Paragraph(PortalPaths.link(PortalPaths.TRACK, t("applied.track")))));

@@ -36,15 +36,18 @@ class CaseHeader extends Div {
                 .addItem(getTranslation("case.status"), new CaseStatusTag(summary).withActionNeeded(actionNeeded));
         dates.addClassName("across");
         dates.addItem(getTranslation("case.started"), time.dateTime(summary.started(), getLocale()));
+        // A single date may be the applicant's own deadline, which is neither a promise nor the law's.
+        boolean single = summary.promised().equals(summary.statutory());
         summary.ended()
                 .ifPresentOrElse(
                         ended -> dates.addItem(getTranslation("case.ended"), time.dateTime(ended, getLocale())),
                         () -> summary.promised()
                                 .filter(by -> !CaseOutcomePanel.hasOutcome(summary))
                                 .ifPresent(by -> dates.addItem(
-                                        getTranslation("case.promised"), time.longDate(by, getLocale()))));
+                                        getTranslation(single ? "case.deadline" : "case.promised"),
+                                        time.longDate(by, getLocale()))));
         summary.statutory()
-                .filter(by -> !CaseOutcomePanel.hasOutcome(summary))
+                .filter(by -> !single && !CaseOutcomePanel.hasOutcome(summary))
                 .ifPresent(by -> dates.addItem(getTranslation("case.statutory"), time.longDate(by, getLocale())));
         if (shards.filter(known -> known.all().size() > 1).isPresent()) {
             ShardUrls address = new ShardUrls(shards.get().shardOf(summary.number()));

@@ -125,12 +125,22 @@ public class TaskSummaryPanel extends Div {
 
     private void summarise(Optional<CaseService.View> view, List<CaseService.Step> steps) {
         KeyValueList findings = section(getTranslation("case.findings"));
-        section(getTranslation("case.application"));
+        addSender(section(getTranslation("case.application")), steps);
         fields.keySet().removeAll(form.inputKeys());
         detail.annotations().forEach(this::addAnnotation);
         List<String> hidden = addFields(view);
         addDecisions(findings, steps);
         render(findings, hidden);
+    }
+
+    /** Names the public body whose account opened the case. Unlike a name in the form, nobody can choose it. */
+    private void addSender(KeyValueList application, List<CaseService.Step> steps) {
+        steps.stream()
+                .limit(1)
+                .map(CaseService.Step::organisation)
+                .filter(code -> !code.isEmpty() && !code.equals(Actor.PUBLIC))
+                .forEach(code ->
+                        application.addItem(getTranslation("summary.sender"), Widgets.departmentName(this, code)));
     }
 
     /** Lists a warning among the problems, and an entry in a section of its own. */
