@@ -11,6 +11,8 @@ import static org.chancery.console.page.HtmlElements.searchForm;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.chancery.console.page.HtmlPage;
 import org.chancery.console.page.HtmlTable;
 import org.chancery.console.shell.MessageBanner;
@@ -110,7 +112,7 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
         formatter.design().attachments().forEach(field -> addAttachment(field, entry));
         page.add(details(entry));
         formatter.design().fields().stream()
-                .filter(field -> isLongText(formatter.value(entry, field)))
+                .filter(field -> !isContinuation(field) && isLongText(wholeText(entry, field)))
                 .forEach(field -> page.add(longText(field, entry)));
         page.add(paragraph(anchor(entryUrl(key, ""), page.t("public-notices.proof"))));
     }
@@ -120,11 +122,23 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
         return value.strip().contains("\n") || value.length() > MAX_FACT_LENGTH;
     }
 
+    /** A value has at most 4,000 characters, so {@code text2} to {@code text9} continue the field {@code text}. */
+    private boolean isContinuation(String field) {
+        return field.matches(".+[2-9]") && formatter.design().fields().contains(field.substring(0, field.length() - 1));
+    }
+
+    private String wholeText(Entry entry, String field) {
+        return formatter.design().fields().stream()
+                .filter(part -> part.matches(Pattern.quote(field) + "[2-9]?"))
+                .map(part -> formatter.value(entry, part))
+                .collect(Collectors.joining("\n"))
+                .strip();
+    }
+
     private Element longText(String field, Entry entry) {
         Element section = element(
                 "section", "notice-text", element("h2", "", formatter.register().label(field)));
-        formatter
-                .value(entry, field)
+        wholeText(entry, field)
                 .lines()
                 .filter(line -> !line.isBlank())
                 .forEach(line -> section.appendChild(paragraph(line).attr("translate", "no")));
@@ -173,8 +187,8 @@ record NoticePageWriter(NoticeFormatter formatter, HtmlPage page, LocalDate toda
     private Element details(Entry entry) {
         Element details = facts(List.of());
         for (String field : formatter.design().fields()) {
-            String value = formatter.value(entry, field);
-            if (!value.isEmpty() && !isLongText(value)) {
+            String value = wholeText(entry, field);
+            if (!value.isEmpty() && !isContinuation(field) && !isLongText(value)) {
                 Element row = details.appendElement("div");
                 row.appendElement("dt").text(formatter.register().label(field));
                 row.appendChild(
