@@ -43,8 +43,8 @@ class CouncilVoteBrowserIT {
                                     "motion"));
             RegistrationCaseFixture.complete(console, "secretary", number, Map.of("examination", "accept"));
 
-            vote(console, "delegate", "zh-CN", "议案能否付诸表决");
-            vote(console, "delegate2", "en", "Can the motion be put to the vote?");
+            vote(console, "delegate", "zh-CN", "议案能否付诸表决", "提交账号所属单位", "示例市政务服务管理局");
+            vote(console, "delegate2", "en", "Can the motion be put to the vote?", "Sent from an account of", "示例市税务局");
 
             assertThat(engine.tasks().inbox(ScenarioActors.named("consortium-ops"), number))
                     .hasSize(1);
@@ -52,12 +52,18 @@ class CouncilVoteBrowserIT {
         }
     }
 
-    private void vote(ConsoleFixture console, String delegate, String language, String callersDecision) {
+    private void vote(
+            ConsoleFixture console,
+            String delegate,
+            String language,
+            String callersDecision,
+            String sender,
+            String member) {
         Page page = console.openAs(delegate, language, ColorScheme.LIGHT, 1280, 800);
         page.locator(".task-name").click();
         BrowserRetry.until(page, page.locator("[data-key=claim]")::click, page.locator(".form-panel input"));
         assertThat(page.locator(".task-summary").innerText())
-                .contains(callersDecision, "add voter-4 abab")
+                .contains(callersDecision, "add voter-4 abab", sender, member)
                 .doesNotContain("admit-member", "obstacle");
         assertThat(page.locator(".form-panel input:checked")).hasCount(0);
         screens.screenshot(page, "council-vote-" + language);
