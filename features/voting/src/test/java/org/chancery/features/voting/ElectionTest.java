@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.chancery.engine.EachDatabase;
@@ -29,10 +30,13 @@ import org.chancery.engine.LicenceNodeFixture;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.AccountService;
+import org.chancery.engine.api.account.SecurityNotice;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.json.JsonCodec;
 import org.chancery.engine.api.node.EngineConfig;
+import org.chancery.engine.api.notification.NotificationChannel;
+import org.chancery.engine.api.notification.NotificationService;
 import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
 import org.chancery.engine.gate.LedgerPlaintextFixture;
@@ -73,12 +77,14 @@ class ElectionTest {
     private static final InMemoryLedger LEDGER = CommunityVote.newLedger();
     private static final InMemorySubjectKeyStore KEYS = new InMemorySubjectKeyStore();
     private static final AdvancingClock CLOCK = new AdvancingClock();
+    private static final Mailbox MAILBOX = new Mailbox(new ConcurrentHashMap<>());
     private static EngineNode engine;
     private static ElectionService elections;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        engine = (EngineNode) EngineNode.start(CommunityVote.config("engine-1", directory, CLOCK), LEDGER, KEYS);
+        engine = (EngineNode) EngineNode.start(
+                CommunityVote.config("engine-1", directory, CLOCK).withChannels(List.of(MAILBOX)), LEDGER, KEYS);
         elections = engine.service(ElectionService.class);
         CommunityVote.loadRoll(engine);
         CommunityVote.load(engine, Map.of("citizenId", MOVED_AWAY, "voterName", "刘示例"));
@@ -94,6 +100,68 @@ class ElectionTest {
                     .isEmpty();
             assertThat(LedgerPlaintextFixture.read(LEDGER)).doesNotContain(ROLL);
         }
+    }
+
+    /** Keeps the English text of each address's latest reminder. */
+    private record Mailbox(Map<String, String> reminders) implements NotificationChannel {
+
+        @Override
+        public String name() {
+            return "mail";
+        }
+
+        @Override
+        public boolean accepts(String address) {
+            return true;
+        }
+
+        @Override
+        public Outcome send(Envelope envelope) {
+            return Outcome.SENT;
+        }
+
+        @Override
+        public Outcome sendCode(NotificationService.Contact to, String code, Instant at) {
+            return Outcome.SENT;
+        }
+
+        @Override
+        public Outcome sendSecurityNotice(String address, SecurityNotice notice) {
+            reminders.put(address, notice.texts().getOrDefault("en", ""));
+            return Outcome.SENT;
+        }
+    }
+
+    @Test
+    void votersOnTheRollAreToldWhenVotingOpens() {
+        String neighbour = "650102199003077098";
+        String outsider = "650102199003077100";
+        CommunityVote.load(engine, Map.of("citizenId", outsider, "voterName", "徐示例", "voterCommunity", "SQ-02"));
+        CommunityVote.load(engine, Map.of("citizenId", neighbour, "voterName", "吴示例"));
+        createAccount("p-outsider", outsider);
+        createAccount("p-neighbour", neighbour);
+        CommunityVote vote = CommunityVote.begin(engine);
+        CommunityVote.load(engine, Map.of("citizenId", neighbour, "voterName", "吴示例", "closed", "true"));
+
+        vote.open();
+
+        await().atMost(CommunityVote.PATIENCE).until(() -> !MAILBOX.reminders().isEmpty());
+        assertThat(MAILBOX.reminders()).containsOnlyKeys("p-neighbour@example.org");
+        assertThat(MAILBOX.reminders().get("p-neighbour@example.org"))
+                .contains("Voting has opened", "Rehearsal", CommunityVote.NAME);
+    }
+
+    private static void createAccount(String personId, String identifier) {
+        UserAccount account = new UserAccount(
+                personId,
+                personId + "@example.org",
+                new UserAccount.Profile(Map.of("und", "Voter"), UserAccount.AssuranceLevel.HIGH, identifier),
+                UserAccount.Access.CITIZEN,
+                UserAccount.Credentials.ofPassword(""),
+                true,
+                0,
+                Optional.empty());
+        engine.service(AccountService.class).provision(List.of(account));
     }
 
     @Test

@@ -95,6 +95,19 @@ record CredentialAuthority(ModuleContext context) {
                 }));
     }
 
+    /** Returns the identity numbers that were on the roll when it was fixed. */
+    List<String> listIdentifiers(Terms terms) {
+        Instant at = terms.fixedRoll().orElseThrow().at();
+        LocalDate day = LocalDate.ofInstant(at, context.config().zone());
+        return context.transactions().run(connection -> {
+            RegisterReader reader = new RegisterReader(connection);
+            return reader.listReferences(terms.roll(), day, at, context.keys()).stream()
+                    .filter(reader.matcher(terms.roll(), day, at, terms.rollValues()))
+                    .flatMap(reference -> reader.findKey(terms.roll(), reference, day, at).stream())
+                    .toList();
+        });
+    }
+
     /** Returns the credentials that these people have if they are on the roll. */
     List<VoterCredential> derive(StoredElection election, List<String> identifiers) {
         byte[] key = BoardStore.translate(() -> context.keys().find(keyId(election)))

@@ -44,6 +44,7 @@ public final class VotingModule implements ServiceExtension, DeploymentExtension
             ElectionWorker worker = new ElectionWorker(c, boards, credentials);
             c.leaderTasks().add(worker);
             c.leaderTasks().add(new TrusteeReminder(c, elections));
+            c.leaderTasks().add(new VoterNotifier(c, credentials));
             c.stopActions().add(worker::close);
         }
     }

@@ -144,6 +144,15 @@ public record RegisterReader(Connection connection) {
                 .isPresent();
     }
 
+    /** Returns the key behind a {@linkplain #listReferences pseudonym}. It must not be shown to a user. */
+    public Optional<String> findKey(String register, String reference, LocalDate validOn, Instant recordedBy) {
+        String key = findDeclaration(register).orElseThrow().key();
+        return new EntryRepository(connection, register)
+                .find(reference, validOn, Optional.of(recordedBy))
+                .flatMap(entry -> entry.read(key))
+                .map(CaseValues::toText);
+    }
+
     /** Returns the {@linkplain #listReferences pseudonym} of each key, whether or not the register has an entry for it. */
     public List<String> locate(
             String register, List<String> entered, SubjectKeyStore keys, Map<String, FieldValidator> checks) {
