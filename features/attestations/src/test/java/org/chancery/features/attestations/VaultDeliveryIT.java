@@ -13,12 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.account.AccountStore;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.access.VaultService;
@@ -110,6 +113,44 @@ class VaultDeliveryIT {
         press(items.nth(1), "Download");
         assertThat(items.nth(1).getByRole(AriaRole.ALERT)).containsText("not the file that the office sealed");
         screens.check(doctor, "vault-origins", "en");
+    }
+
+    @Test
+    void patientOpensOnlyTheApprovedRecord() {
+        Actor patient = actor("resident");
+        UserAccount.Profile profile =
+                engine.accounts().findByUsername("resident").orElseThrow().profile();
+        String number = engine.cases()
+                .start(
+                        patient,
+                        "record-delivery",
+                        Map.of(
+                                "applicantName",
+                                profile.names().get("zh-CN"),
+                                "citizenId",
+                                profile.verifiedIdentifier(),
+                                "wanted",
+                                "A report",
+                                "agreed",
+                                true),
+                        "second-check");
+        DocumentService documents = engine.service(DocumentService.class);
+        Supplier<List<String>> names = () -> documents.documentSet(patient, number).documents().stream()
+                .map(DocumentService.Document::name)
+                .toList();
+
+        documents.attach(actor("doctor"), number, "stranger.pdf", "%PDF-Another patient".getBytes(UTF_8));
+        complete("doctor", number, Map.of("finding", "found", "section", "reports", "recordFile", "stranger.pdf"));
+        assertThat(names.get()).containsExactly("");
+        assertThat(engine.cases().view(patient, number).fields().toString()).doesNotContain("stranger.pdf");
+
+        complete("doctor2", number, Map.of("approval", "return", "correction", "Another patient"));
+        documents.attach(actor("doctor"), number, "own.pdf", REPORT);
+        complete("doctor", number, Map.of("finding", "found", "section", "reports", "recordFile", "own.pdf"));
+        assertThat(names.get()).containsExactly("", "");
+
+        complete("doctor2", number, Map.of("approval", "seal"));
+        assertThat(names.get()).containsExactlyInAnyOrder("", "own.pdf");
     }
 
     /** @return the hospital's signature */
