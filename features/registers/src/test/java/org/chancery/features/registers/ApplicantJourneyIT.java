@@ -172,7 +172,7 @@ class ApplicantJourneyIT {
 
         Page english = console.openAnonymous("en", ColorScheme.LIGHT, 1280, 800);
         english.navigate(url);
-        assertThat(english.locator(".notice")).hasText("Not valid: revoked");
+        assertThat(english.locator(".notice")).hasText("Not valid: cancelled in the register");
         screens.check(english, "issued", "en");
         english.navigate("check/document/forged");
         assertThat(english.locator(".notice")).containsText("This office has not issued this document");
