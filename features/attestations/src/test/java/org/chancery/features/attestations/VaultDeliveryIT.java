@@ -21,7 +21,6 @@ import org.chancery.console.ConsoleFixture;
 import org.chancery.console.ScreenChecker;
 import org.chancery.console.account.AccountStore;
 import org.chancery.engine.api.Actor;
-import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.document.DocumentService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.features.access.VaultService;
@@ -118,17 +117,15 @@ class VaultDeliveryIT {
     @Test
     void patientOpensOnlyTheApprovedRecord() {
         Actor patient = actor("resident");
-        UserAccount.Profile profile =
-                engine.accounts().findByUsername("resident").orElseThrow().profile();
         String number = engine.cases()
                 .start(
                         patient,
                         "record-delivery",
                         Map.of(
                                 "applicantName",
-                                profile.names().get("zh-CN"),
+                                "周晓兰",
                                 "citizenId",
-                                profile.verifiedIdentifier(),
+                                "65010219900307708X",
                                 "wanted",
                                 "A report",
                                 "agreed",

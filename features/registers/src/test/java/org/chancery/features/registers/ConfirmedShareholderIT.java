@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.console.ConsoleFixture;
 import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.engine.api.cases.CaseService.Field;
+import org.chancery.engine.api.cases.CaseService.Field.Verification;
 import org.chancery.engine.api.cases.PartyService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.task.UserTaskService;
@@ -64,9 +66,15 @@ class ConfirmedShareholderIT {
             page.locator(".task-name").click();
             page.locator(".task-summary").waitFor();
 
-            assertThat(page.locator(".identity-value:has-text('Share')").allInnerTexts())
-                    .map(text -> text.contains("Typed, not verified"))
-                    .containsExactly(false, false, true);
+            assertThat(console.bean(Engine.class)
+                            .cases()
+                            .view(actor(console, "registrar"), number)
+                            .fields())
+                    .filteredOn(field -> field.name().startsWith("naturalShareholders["))
+                    .map(Field::verification)
+                    .containsExactly(Verification.VERIFIED, Verification.VERIFIED, Verification.TYPED);
+            assertThat(page.locator(".identity-value:has-text('Share')").innerText())
+                    .contains("Typed, not verified");
         }
     }
 

@@ -188,7 +188,7 @@ public class TaskSummaryPanel extends Div {
         if (fields.getOrDefault(key, List.of()).stream().noneMatch(field -> field.state() == Field.State.ERASED)) {
             Field.Verification verification = fields.getOrDefault(key, List.of()).stream()
                     .map(Field::verification)
-                    .findFirst()
+                    .reduce((one, other) -> one == other ? one : Field.Verification.TYPED) // a list has one tag
                     .orElse(Field.Verification.NOT_APPLICABLE);
             fields.put(
                     key,
