@@ -23,19 +23,22 @@ import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.template.TaskTemplate;
 import org.chancery.engine.spi.template.TemplateProperties;
 import org.chancery.engine.spi.template.TemplateTask;
+import org.chancery.engine.template.SetStatusTask;
 
 /**
- * Sends the applicant a notice in the service's own words. {@code {name}} stands for a variable. Notices are stored and
+ * Sends the applicant a notice in the service's own words. {@code {name}} stands for a variable, and {@code
+ * {name.amount}} for one that is money. Notices are stored and
  * mailed unencrypted, so they cannot contain personal fields.
  *
  * @param texts the text by language tag
+ * @param letterFields the keys of the fields that a letter prints; empty if the notice comes without one
  */
-public record SendNoticeTask(Map<String, String> texts) implements TemplateTask {
+public record SendNoticeTask(Map<String, String> texts, List<String> letterFields) implements TemplateTask {
 
     private static final String TEXT = "(?s).{1,1000}";
     private static final int MAX_VALUE_LENGTH = 100;
     private static final int MAX_PLACEHOLDERS = 10;
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*?)(\\.amount)?}");
     private static final DateTimeFormatter MINUTES = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
     private static final Property CHINESE = Property.required("noticeZh", TEXT);
@@ -44,8 +47,10 @@ public record SendNoticeTask(Map<String, String> texts) implements TemplateTask 
     static final TaskTemplate TEMPLATE = new TaskTemplate(
             "sendNotice",
             TemplateDescriptor.Shape.SEND_TASK,
-            List.of(CHINESE, ENGLISH),
-            task -> new SendNoticeTask(Map.of("zh-CN", parseText(task, CHINESE), "en", parseText(task, ENGLISH))));
+            List.of(CHINESE, ENGLISH, SetStatusTask.LETTER_FIELDS),
+            task -> new SendNoticeTask(
+                    Map.of("zh-CN", parseText(task, CHINESE), "en", parseText(task, ENGLISH)),
+                    SetStatusTask.parseLetterFields(task)));
 
     private static String parseText(TemplateProperties task, Property property) {
         List<String> names = placeholders(task.get(property)).toList();
@@ -75,7 +80,10 @@ public record SendNoticeTask(Map<String, String> texts) implements TemplateTask 
 
     private static String fill(String text, Function<String, Optional<Object>> variables) {
         return PLACEHOLDER.matcher(text).replaceAll(found -> {
-            String value = format(variables.apply(found.group(1)).orElse(null)).replaceAll("\\p{Cc}", " ");
+            Object variable = variables.apply(found.group(1)).orElse(null);
+            String value = found.group(2) != null && variable instanceof Number number
+                    ? String.format(Locale.ROOT, "%,.2f", new BigDecimal(number.toString()))
+                    : format(variable).replaceAll("\\p{Cc}", " ");
             boolean fits = value.codePointCount(0, value.length()) <= MAX_VALUE_LENGTH;
             return Matcher.quoteReplacement(
                     fits ? value : value.substring(0, value.offsetByCodePoints(0, MAX_VALUE_LENGTH - 1)) + "…");

@@ -1,5 +1,6 @@
 package org.chancery.engine.printing;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import org.chancery.engine.spi.cases.EngineTransaction;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.model.ProcessMetadata;
 import org.chancery.engine.spi.module.ModuleContext;
+import org.chancery.engine.template.SetStatusTask;
 import org.chancery.engine.template.StartClockTask;
 
 /** Derives a case's letters from its records, as its applicant sees them. */
@@ -84,8 +86,35 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
             } else if (status != before) {
                 classify(before, status).ifPresent(kind -> add.accept(kind, last));
             }
+            boolean decided = found.getLast().letter().kind().isDecision()
+                    && found.getLast().step().leaf() == last.leaf();
+            if (!decided && !findChosenFields(trail, last.leaf()).isEmpty()) {
+                add.accept(status == before || status == Status.OPEN ? LetterKind.NOTICE : LetterKind.RESULT, last);
+            }
         }
         return found;
+    }
+
+    /** Returns the {@code letterFields} of a record's steps, in the version that the case had then. */
+    private List<String> findChosenFields(List<Step> trail, long leaf) {
+        boolean migratedSince = trail.stream()
+                .anyMatch(step -> step.leaf() > leaf && step.transition().equals("migrated"));
+        ProcessMetadata process = context.models()
+                .process(
+                        migratedSince
+                                ? context.cases()
+                                        .view(applicant, file.number(), leaf)
+                                        .definitionId()
+                                : file.definitionId());
+        return trail.stream()
+                .filter(step -> step.leaf() == leaf)
+                .flatMap(step -> switch (process.templates().get(step.element())) {
+                    case SetStatusTask task -> task.letterFields().stream();
+                    case SendNoticeTask task -> task.letterFields().stream();
+                    case null, default -> Stream.<String>empty();
+                })
+                .distinct()
+                .toList();
     }
 
     private boolean isCompletedByStaff(Step step) {
@@ -130,12 +159,23 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                 Optional.ofNullable((String) step.details().get("due")).map(Instant::parse);
             default -> Optional.empty();
         };
-        List<DocumentContent.Field> fields = asksApplicant(step)
-                ? List.of(readRequest(step))
-                : Stream.concat(
-                                select(then, explanation(letter.kind(), then, process)).stream(),
-                                findNotices(letter, trail, process))
-                        .toList();
+        List<DocumentContent.Field> fields = new ArrayList<>();
+        if (asksApplicant(step)) {
+            fields.add(readRequest(step));
+        } else {
+            List<String> chosen = letter.kind().isDecision() || letter.kind() == LetterKind.NOTICE
+                    ? findChosenFields(trail, letter.leaf())
+                    : List.of();
+            fields.addAll(select(then, chosen.isEmpty() ? explanation(letter.kind(), then, process) : chosen));
+            findNotices(letter, trail, process).forEach(fields::add);
+        }
+        // A typed name would let an applicant get a sealed letter to anyone.
+        process.letterAddressee()
+                .filter(key ->
+                        context.models().outline(then.definitionId()).source(key) == ServiceOutline.Source.COMPUTED)
+                .flatMap(key -> select(then, List.of(key)).stream().findFirst())
+                .ifPresent(
+                        name -> fields.add(new DocumentContent.Field(PrintService.ADDRESSEE_FIELD, "", name.value())));
         return new DocumentContent(
                 file.number(),
                 letter.name(),
@@ -204,7 +244,7 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                 .toList();
     }
 
-    private static List<DocumentContent.Field> select(CaseService.View view, List<String> keys) {
+    private List<DocumentContent.Field> select(CaseService.View view, List<String> keys) {
         return keys.stream()
                 .flatMap(key ->
                         view.fields().stream().filter(field -> field.name().equals(key)))
@@ -213,8 +253,23 @@ record LetterReader(ModuleContext context, Actor applicant, CaseEntity file) {
                 .map(field -> new DocumentContent.Field(
                         field.name(),
                         field.labels().getOrDefault("zh-CN", field.name()),
-                        field.value().map(text -> text)))
+                        field.value().map(text -> toValue(view, field.name(), text))))
                 .toList();
+    }
+
+    /** Returns a number with at least as many decimals as its forms allow, and any other value as its text. */
+    private Object toValue(CaseService.View view, String key, String text) {
+        return context.models()
+                .forms(view.definitionId())
+                .flatMap(form -> form.field(key).stream())
+                .filter(field -> field.kind() == FormField.Kind.NUMBER && text.matches("-?\\d+(\\.\\d+)?"))
+                .map(field -> field.limits().decimals().orElse(0))
+                .max(Integer::compare)
+                .<Object>map(decimals -> {
+                    BigDecimal number = new BigDecimal(text);
+                    return number.setScale(Math.max(decimals, number.scale()));
+                })
+                .orElse(text);
     }
 
     /** Some models explain a decision with a notice in the same record. One with variables cannot be repeated later. */

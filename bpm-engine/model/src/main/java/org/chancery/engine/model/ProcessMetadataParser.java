@@ -73,6 +73,9 @@ public final class ProcessMetadataParser implements ProcessParser {
     /** Extension property of the process, see {@link ProcessMetadata#reasonFields}. */
     static final String REASON_FIELDS = "reasonFields";
 
+    /** Extension property of the process, see {@link ProcessMetadata#letterAddressee}. */
+    static final String LETTER_ADDRESSEE = "letterAddressee";
+
     /** Extension property of the process, see {@link ProcessMetadata#internalFacts}. */
     static final String INTERNAL_FACTS = "internalFacts";
 
@@ -210,6 +213,7 @@ public final class ProcessMetadataParser implements ProcessParser {
                 BpmnDom.property(process, SHARD).isPresent(),
                 parseKeys(BpmnDom.property(process, INBOX_COLUMNS).orElse("")),
                 parseKeys(BpmnDom.property(process, REASON_FIELDS).orElse("reason, ground")),
+                BpmnDom.property(process, LETTER_ADDRESSEE),
                 BpmnDom.parseNames(BpmnDom.property(process, INTERNAL_FACTS).orElse("")),
                 BpmnDom.parseNames(BpmnDom.property(process, RESTRICTED_FACTS).orElse("")),
                 findAnonymousTasks(process),

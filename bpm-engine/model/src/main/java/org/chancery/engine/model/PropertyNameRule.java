@@ -26,6 +26,7 @@ final class PropertyNameRule implements ModelRule.ElementRule {
             ProcessMetadataParser.PUBLISHED,
             ProcessMetadataParser.INBOX_COLUMNS,
             ProcessMetadataParser.REASON_FIELDS,
+            ProcessMetadataParser.LETTER_ADDRESSEE,
             ProcessMetadataParser.INTERNAL_FACTS,
             ProcessMetadataParser.RESTRICTED_FACTS,
             ProcessMetadataParser.JURISDICTION,

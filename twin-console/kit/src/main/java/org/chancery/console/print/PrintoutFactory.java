@@ -1,5 +1,6 @@
 package org.chancery.console.print;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.chancery.console.account.DisplayNameResolver;
+import org.chancery.console.form.FieldValueFormatter;
 import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.ModelTextCache;
 import org.chancery.console.shell.OfficeProperties;
@@ -91,7 +93,14 @@ public record PrintoutFactory(
         if (content.letter().isPresent()) {
             LetterDetails letter = content.letter().get();
             values.putAll(describe(content, letter, words));
-            values.put("applicantName", names.apply(letter.applicant()));
+            values.put(
+                    "applicantName",
+                    content.fields().stream()
+                            .filter(field -> field.key().equals(PrintService.ADDRESSEE_FIELD))
+                            .flatMap(field -> field.value().stream())
+                            .map(name -> PrintValue.of(name.toString()))
+                            .findFirst()
+                            .orElseGet(() -> names.apply(letter.applicant())));
             rows.addAll(listFacts(content, letter, words));
             text = words.message(
                     "document." + content.type() + ".text",
@@ -119,10 +128,11 @@ public record PrintoutFactory(
 
     private static Map<String, PrintValue> describe(
             DocumentContent content, LetterDetails letter, DocumentWording words) {
-        boolean decides = letter.letter().kind().isDecision();
-        boolean adverse = decides && letter.status() != CaseService.Status.GRANTED;
+        LetterKind kind = letter.letter().kind();
+        boolean adverse =
+                kind.isDecision() && kind != LetterKind.RESULT && letter.status() != CaseService.Status.GRANTED;
         List<PrintValue> laws = letter.legalBasis().stream()
-                .filter(_ -> decides)
+                .filter(_ -> kind.isDecision() || kind == LetterKind.NOTICE)
                 .map(law -> words.text("law." + law, PrintValue.of(law)))
                 .toList();
         return Map.of(
@@ -158,11 +168,14 @@ public record PrintoutFactory(
                     .ifPresent(text -> rows.add(DocumentWording.labelled(text, words.message("letter.meaning"))));
         }
         for (DocumentContent.Field field : content.fields()) {
+            if (field.key().equals(PrintService.ADDRESSEE_FIELD)) {
+                continue;
+            }
             String problem = "problem." + field.key() + ".";
             String value = field.value().map(Object::toString).orElse("");
             Map<String, String> pack = words.pack().apply(MessageBundles.CHINESE);
             PrintValue worded =
-                    words.field(field.key(), field.label(), field.value().map(_ -> parse(value)));
+                    words.field(field.key(), field.label(), field.value().map(PrintoutFactory::parse));
             if (field.key().equals(PrintService.NOTICE_FIELD)
                     && field.value().orElseThrow() instanceof Map<?, ?> texts) {
                 rows.add(DocumentWording.labelled(
@@ -184,8 +197,12 @@ public record PrintoutFactory(
         return rows;
     }
 
-    /** A case's fields are texts, in which a list is JSON. */
-    private static Object parse(String text) {
+    /** A case's fields are numbers or texts, in which a list is JSON. */
+    private static Object parse(Object value) {
+        if (value instanceof BigDecimal number) {
+            return FieldValueFormatter.formatNumber(number.toPlainString());
+        }
+        String text = value.toString();
         try {
             return text.matches("\\d{4}-\\d\\d-\\d\\d")
                     ? LocalDate.parse(text)

@@ -37,6 +37,9 @@ public interface PrintService {
     /** The key of a field with a notice of the model. Its value is a map of texts by language tag. */
     String NOTICE_FIELD = "#notice";
 
+    /** The key of a field with the name to which the letter is addressed, in place of the applicant's. */
+    String ADDRESSEE_FIELD = "#addressee";
+
     /** What a letter's template can print, besides the values of every document. */
     Set<String> LETTER_FIELDS =
             Set.of("documentNumber", "caseNumber", "serviceName", "applicantName", "legalBasis", "appealText");
@@ -110,11 +113,15 @@ public interface PrintService {
         GRANT,
         REFUSAL,
         /** The case was terminated after a grant. */
-        REVOCATION;
+        REVOCATION,
+        /** The case ended in another way, at a step that chooses fields for a letter. */
+        RESULT,
+        /** A notice that chooses fields for a letter, such as a demand for payment. */
+        NOTICE;
 
         /** Returns whether its letters state the outcome of a case. */
         public boolean isDecision() {
-            return this == GRANT || this == REFUSAL || this == REVOCATION;
+            return this == GRANT || this == REFUSAL || this == REVOCATION || this == RESULT;
         }
 
         /** Returns the {@linkplain DocumentContent#type type} of its letters, such as {@code letter-refusal}. */

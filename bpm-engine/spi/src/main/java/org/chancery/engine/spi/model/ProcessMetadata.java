@@ -39,6 +39,7 @@ import org.chancery.engine.spi.template.TemplateTask;
  * @param mainShardOnly whether its cases stay in the main shard, whatever their jurisdiction
  * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
  * @param reasonFields the keys of the fields that the case page shows as the reason for a refusal
+ * @param letterAddressee the key of the computed field that replaces the applicant's name in letters
  * @param internalFacts the variables and decision outputs that are hidden from the applicant and from parties
  * @param restrictedFacts the values that staff see only while they have an open task whose form has them
  * @param anonymousTasks by user task id, who may not learn who does it
@@ -74,6 +75,7 @@ public record ProcessMetadata(
         boolean mainShardOnly,
         List<String> inboxColumns,
         List<String> reasonFields,
+        Optional<String> letterAddressee,
         Set<String> internalFacts,
         Set<String> restrictedFacts,
         Map<String, Set<Outsider>> anonymousTasks,
