@@ -50,6 +50,9 @@ class DrawnTaskTest {
             .mapToObj(i -> OrganisationFixture.staff("p-juror" + i, Set.of(Actor.Role.CLERK), "amr-jury"))
             .toList();
 
+    private static final Actor FOREMAN =
+            OrganisationFixture.staff("p-foreman", Set.of(Actor.Role.SUPERVISOR), "amr-jury");
+
     private static final StatisticsModels.ManualClock CLOCK = new StatisticsModels.ManualClock();
 
     private static OrganisationFixture fixture;
@@ -58,6 +61,7 @@ class DrawnTaskTest {
     static void start(@TempDir Path directory) {
         fixture = new OrganisationFixture(directory, CLOCK);
         fixture.organisation.enrol(JURY);
+        fixture.organisation.enrol(List.of(FOREMAN));
         Map<String, byte[]> files = new HashMap<>(OrganisationFixture.files(PANEL));
         files.computeIfPresent(
                 "permits.bpmn",
@@ -103,20 +107,45 @@ class DrawnTaskTest {
     }
 
     @Test
-    void administratorCanPassTheTaskOnlyToTheNextInTheDrawAndOnlyEveryThreeDays() {
+    void supervisorCanPassTheTaskOnlyToTheNextInTheDrawAndOnlyEveryThreeDays() {
         String number = fixture.submit("panel");
         String task = fixture.task(number, "first");
         List<String> order = orderOf(number);
-        assertRefusedByTheDraw(() -> fixture.organisation.assign(ADMIN, task, order.get(2)));
+        assertRefusedByTheDraw(() -> fixture.organisation.assign(FOREMAN, task, order.get(2)));
 
         CLOCK.advance(Duration.ofDays(3));
-        assertThat(fixture.organisation.eligibleAssignees(ADMIN, task)).containsExactly(order.get(2));
-        assertRefusedByTheDraw(() -> fixture.organisation.assign(ADMIN, task, order.get(3)));
-        assertRefusedByTheDraw(() -> fixture.tasks.release(ADMIN, task));
-        fixture.organisation.assign(ADMIN, task, order.get(2));
+        assertThat(fixture.organisation.eligibleAssignees(FOREMAN, task)).containsExactly(order.get(2));
+        assertRefusedByTheDraw(() -> fixture.organisation.assign(FOREMAN, task, order.get(3)));
+        assertRefusedByTheDraw(() -> fixture.tasks.release(FOREMAN, task));
+        fixture.organisation.assign(FOREMAN, task, order.get(2));
 
         assertThat(holder(number, "first")).isEqualTo(order.get(2));
-        assertRefusedByTheDraw(() -> fixture.organisation.assign(ADMIN, task, order.get(3)));
+        assertRefusedByTheDraw(() -> fixture.organisation.assign(FOREMAN, task, order.get(3)));
+    }
+
+    @Test
+    void administratorCanNeitherShrinkThePoolNorReplaceWhoWasDrawn() {
+        JURY.forEach(juror -> fixture.organisation.assignPosition(ADMIN, juror.personId(), "", false));
+        Actor disabled = JURY.getFirst();
+        fixture.organisation.enrol(List.of(OrganisationFixture.staff(disabled.personId(), Set.of(), "amr-jury")));
+        try {
+            String number = fixture.submit("panel");
+            String task = fixture.task(number, "first");
+            List<String> order = orderOf(number);
+            assertThat(List.of(holder(number, "first"), holder(number, "second")))
+                    .containsExactlyInAnyOrderElementsOf(order.subList(0, 2));
+
+            CLOCK.advance(Duration.ofDays(3));
+            assertThat(catchThrowableOfType(
+                                    NotPermitted.class, () -> fixture.organisation.assign(ADMIN, task, order.get(2)))
+                            .code())
+                    .isEqualTo("task.assign-others");
+            fixture.organisation.assign(FOREMAN, task, order.get(2));
+            assertThat(holder(number, "first")).isEqualTo(order.get(2));
+        } finally {
+            fixture.organisation.enrol(List.of(disabled));
+            JURY.forEach(juror -> fixture.organisation.assignPosition(ADMIN, juror.personId(), "", true));
+        }
     }
 
     private static void assertRefusedByTheDraw(ThrowingCallable action) {

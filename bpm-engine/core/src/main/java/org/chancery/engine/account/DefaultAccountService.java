@@ -415,7 +415,10 @@ public final class DefaultAccountService implements AccountService {
     }
 
     private void erase(Connection connection, UserAccount account) {
-        save(connection, account, account.nextGeneration(account.access(), false));
+        Access had = account.access();
+        Access withoutGroups =
+                new Access(had.organisation(), had.roles(), Set.of(), had.providerSubject(), had.employeeIdentifier());
+        save(connection, account, account.nextGeneration(withoutGroups, false));
         accounts.clear(connection, account.personId(), RowState.ERASING);
     }
 
@@ -650,7 +653,12 @@ public final class DefaultAccountService implements AccountService {
     private void save(Connection connection, UserAccount before, UserAccount after, Type... notices) {
         transactions.save(connection, after, notices);
         if (!before.access().isCitizen() || !after.access().isCitizen()) {
-            Actor withoutTasks = new Actor(after.personId(), after.access().organisation(), Set.of(), Set.of());
+            // Groups give no tasks without a role, but keep a disabled person in draws by lot.
+            Actor withoutTasks = new Actor(
+                    after.personId(),
+                    after.access().organisation(),
+                    Set.of(),
+                    after.access().groups());
             organisation.enrol(List.of(after.enabled() ? after.actor() : withoutTasks));
         }
     }

@@ -32,8 +32,11 @@ public record StaffRepository(Connection connection) {
             return new Member(actor, position, onDuty, Set.copyOf(effectiveGroups), jurisdictions);
         }
 
+        /** A disabled account is listed with its groups but without roles, and takes no tasks. */
         Member member() {
-            return toMember(account);
+            return account.roles().isEmpty()
+                    ? new Member(account, position, onDuty, Set.of(), jurisdictions)
+                    : toMember(account);
         }
     }
 

@@ -31,8 +31,11 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
  * lot and their id, so cases with the same lot get the same people. The first who may do the task, and holds no other
  * task of the case, gets it. If there is none, the task stays open to the group.
  *
- * <p>Nobody chooses a replacement: once the holder has had the task for three days, a supervisor can pass it to the next
- * person in that order.
+ * <p>Only an account's groups count, because changing them takes two administrators. One alone can set a person off
+ * duty, change their position or disable them, so none of that removes anyone from the draw.
+ *
+ * <p>Nobody chooses a replacement: once the holder has had the task for three days, a supervisor who is no administrator
+ * can pass it to the next person in that order.
  */
 final class DrawnTaskListener implements TaskListener {
 
@@ -75,14 +78,15 @@ final class DrawnTaskListener implements TaskListener {
         Set<String> holders = findOtherHolders(task);
         return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll())
                 .stream()
-                .filter(member -> member.groups().contains(assignment.group()))
-                .filter(member -> member.account().hasRole(Actor.Role.CLERK))
+                .filter(member -> member.account().groups().contains(assignment.group()))
+                .filter(member -> member.account().hasRole(Actor.Role.CLERK)
+                        || member.account().roles().isEmpty()) // disabled
                 .filter(member -> !holders.contains(member.personId()) && !after.equals(Optional.of(member.personId())))
                 .sorted(Comparator.comparing(
                         member -> rank.apply(member.personId()),
                         Comparator.comparing((String hash) -> hash.compareTo(start) < 0)
                                 .thenComparing(Comparator.naturalOrder())))
-                .filter(member -> new UserTaskPermissions(task, assignment, member.account()).canClaim())
+                .filter(member -> new UserTaskPermissions(task, assignment, member.account()).canBeDrawn())
                 .map(Member::personId)
                 .filter(person -> file.filter(found -> OwnCaseCheck.isOwnCase(connection, found, person))
                         .isEmpty())

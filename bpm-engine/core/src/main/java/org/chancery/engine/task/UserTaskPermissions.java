@@ -79,6 +79,11 @@ public final class UserTaskPermissions {
         return canSee() && !isExcluded(requireWorkScope());
     }
 
+    /** Returns whether nothing in this case bars the user, whatever their position and duty. */
+    boolean canBeDrawn() {
+        return !isOwnCase() && findAccessVeto(actor).isEmpty() && !isExcluded(actor.personId());
+    }
+
     /** Returns whether the user holds the task, or could take it now. */
     public boolean isAvailable() {
         return canClaim() && (assignment.assignee().isEmpty() || isAssignee());
@@ -92,8 +97,15 @@ public final class UserTaskPermissions {
 
     /** Returns whether the user may reassign the task from another assignee. */
     public boolean canReassign() {
+        // An administrator can keep a drawn person from working, and so must not also be able to replace them.
         return actor.hasRole(Role.ADMINISTRATOR)
-                || actor.hasRole(Role.SUPERVISOR) && ActorAuthority.qualifies(authority.own(), assignment, file);
+                ? !isHeldByLot()
+                : actor.hasRole(Role.SUPERVISOR) && ActorAuthority.qualifies(authority.own(), assignment, file);
+    }
+
+    private boolean isHeldByLot() {
+        return assignment.assignee().isPresent()
+                && DrawnTaskListener.lotVariableOf(task).isPresent();
     }
 
     public boolean isOwnCase() {
@@ -173,16 +185,16 @@ public final class UserTaskPermissions {
 
     /** Returns the reason why the task cannot be assigned to this staff member; empty if it can. */
     public Optional<NotPermitted> validateAssignee(Member colleague) {
-        return ActorAuthority.qualifies(ActorAuthority.workScopeOf(colleague, Set.of()), assignment, file)
-                        && findAccessVeto(colleague.account()).isEmpty()
+        return isHeldByLot()
+                        || ActorAuthority.qualifies(ActorAuthority.workScopeOf(colleague, Set.of()), assignment, file)
+                                && findAccessVeto(colleague.account()).isEmpty()
                 ? validateAssignee(colleague.personId())
                 : Optional.of(new NotPermitted("task.assignee-ineligible", Map.of()));
     }
 
     /** Returns false if the holder was drawn by lot, and this person may not replace them now. */
     boolean followsDraw(String personId) {
-        return assignment.assignee().isEmpty()
-                || DrawnTaskListener.lotVariableOf(task).isEmpty()
+        return !isHeldByLot()
                 || DrawnTaskListener.findReplacement(task, assignment.assignee().get())
                         .equals(Optional.of(personId));
     }
