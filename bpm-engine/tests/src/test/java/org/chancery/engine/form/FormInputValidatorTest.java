@@ -167,6 +167,22 @@ class FormInputValidatorTest {
     }
 
     @Test
+    void numberMayReachButNotExceedItsComputedMaximum() throws Exception {
+        FormSchema form = FormSchema.parse("""
+                {"id": "grant", "components": [
+                  {"type": "number", "key": "grant", "properties": {"atMost": "own * 2"}},
+                  {"type": "number", "key": "own"}]}""");
+
+        assertThat(input.validate(form, Map.of("grant", 200, "own", "100"))).containsKey("grant");
+        assertThatThrownBy(() -> input.validate(form, Map.of("grant", "200.01", "own", 100)))
+                .isInstanceOfSatisfying(
+                        InvalidInput.class,
+                        rejection -> assertThat(rejection.problems())
+                                .containsExactly(
+                                        new Problem("grant", "field.max", Map.of("max", new BigDecimal("200")))));
+    }
+
+    @Test
     void requiredBoxHasToBeTicked() throws Exception {
         FormSchema form = FormSchema.parse(
                 FORM.replace("\"key\":\"agreed\"", "\"key\":\"agreed\",\"validate\":{\"required\":true}"));

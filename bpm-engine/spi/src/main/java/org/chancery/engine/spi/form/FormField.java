@@ -153,6 +153,7 @@ public record FormField(
      * @param requiredIf the choice that makes a value required
      * @param decimals the maximum number of decimal places
      * @param total for a number in a list, the sum that it must reach with all other such numbers of the form
+     * @param atMost a further maximum of a number, computed from the form's other numbers
      * @param format {@code email}, {@code phone}, {@link #FILE}, or anything else for free text
      * @param hiddenIf the conditions of the field and its groups; a hidden field counts as empty and is not required
      */
@@ -166,6 +167,7 @@ public record FormField(
             Optional<BigDecimal> max,
             OptionalInt decimals,
             Optional<BigDecimal> total,
+            Optional<CompiledExpression> atMost,
             String format,
             DateLimits dates,
             List<CompiledExpression> hiddenIf) {}
@@ -190,6 +192,7 @@ public record FormField(
                 Optional.empty(),
                 Optional.empty(),
                 OptionalInt.empty(),
+                Optional.empty(),
                 Optional.empty(),
                 "",
                 DateLimits.NONE,

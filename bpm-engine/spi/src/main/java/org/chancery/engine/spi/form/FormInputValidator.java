@@ -154,10 +154,24 @@ public final class FormInputValidator {
                 form.fields(), entered, new ShownValues(new HashMap<>(stored), new AtomicLong()), "", problems);
         problems.removeAll(excused);
         findWrongTotal(form, values, problems).ifPresent(problems::add);
+        form.fields().forEach(field -> findExcess(field, values).ifPresent(problems::add));
         if (!problems.isEmpty()) {
             throw new InvalidInput(problems);
         }
         return values;
+    }
+
+    /** Compares a number with its computed maximum, once both it and the fields of that maximum are valid. */
+    private static Optional<Problem> findExcess(FormField field, Map<String, Object> values) {
+        return field.limits()
+                .atMost()
+                .filter(limit -> values.get(field.key()) instanceof Number
+                        && limit.requiredNames().stream().allMatch(name -> values.get(name) instanceof Number))
+                .map(limit -> limit.evaluate(values::get, ZoneOffset.UTC, _ -> {}))
+                .filter(max -> max instanceof Number
+                        && new BigDecimal(values.get(field.key()).toString()).compareTo(new BigDecimal(max.toString()))
+                                > 0)
+                .map(max -> new Problem(field.key(), "field.max", Map.of("max", max)));
     }
 
     /** Adds up the numbers that have a total, once their lists are valid. A wrong sum is reported at the last of them. */

@@ -133,6 +133,11 @@ public record FormSchema(String id, List<FormField> fields) {
         validateRequiredIf(fields);
         validatePrefill(fields, keys);
         validateWarnings(fields, keys);
+        for (FormField field : fields) {
+            if (!field.limits().atMost().stream().allMatch(limit -> keys.containsAll(limit.requiredNames()))) {
+                throw new MalformedException("form.bound", field.key());
+            }
+        }
         return new FormSchema(id, fields);
     }
 
@@ -421,6 +426,8 @@ public record FormSchema(String id, List<FormField> fields) {
                     parseNumber(validate.path("max")),
                     parseLength(component.path("decimalDigits")),
                     parseNumber(component.at("/properties/total")),
+                    Optional.ofNullable(component.at("/properties/atMost").stringValue(null))
+                            .map(CompiledExpression::parse),
                     component.path("type").asString("").equals("filepicker")
                             ? FormField.FILE
                             : validate.path("validationType").asString(""),
@@ -428,7 +435,7 @@ public record FormSchema(String id, List<FormField> fields) {
                     hiddenIf);
         } catch (PatternSyntaxException e) {
             throw new MalformedException("form.pattern", key);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException | EngineException.NotPermitted e) {
             throw new MalformedException("form.bound", key);
         }
     }

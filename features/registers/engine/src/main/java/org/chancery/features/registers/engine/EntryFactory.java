@@ -216,9 +216,22 @@ record EntryFactory(
             Object typed = fields.validateValue(field, CaseValueCodec.toPlain(value));
             return typed == null && !field.personal() ? field.emptyValue() : typed;
         } catch (InvalidInput invalid) {
-            problems.addAll(invalid.problems());
+            invalid.problems().forEach(problem -> problems.add(withOptions(field, problem)));
             return null;
         }
+    }
+
+    /** Names the codes that a choice accepts, because the author of a file sees no list. */
+    private static Problem withOptions(FormField field, Problem problem) {
+        return problem.code().equals("field.option") && !field.options().isEmpty()
+                ? new Problem(
+                        problem.field(),
+                        "register.option",
+                        Map.of(
+                                "options",
+                                String.join(
+                                        ", ", field.options().stream().sorted().toList())))
+                : problem;
     }
 
     /** Evaluates in UTC, because witnesses must reach the same answer outside any case. */
