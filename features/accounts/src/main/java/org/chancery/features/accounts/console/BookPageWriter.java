@@ -104,6 +104,7 @@ class BookPageWriter {
             page.add(links);
         } else {
             page.add(paymentSearchForm(""), spendingLinks());
+            writePeriod();
         }
         String only = page.parameter("type");
         String after = BookContext.requireCursor(page.parameter("after"));
@@ -117,6 +118,9 @@ class BookPageWriter {
         }
         page.add(section(t("books.exports"), exportLinks()));
     }
+
+    /** Says which years the balances cover, in a writer that knows them. */
+    void writePeriod() {}
 
     final Element paymentSearchForm(String query) {
         return searchForm(url("/search"), t("books.search.label"), t("books.search"), query);

@@ -53,7 +53,7 @@ final class BudgetExplorerController implements PortalModule {
 
     @GetMapping("/{book}")
     ResponseEntity<String> book(HttpServletRequest request, @PathVariable String book) {
-        return render(request, page -> writer(page, book).writeBook());
+        return render(request, page -> spending(page, book).writeBook());
     }
 
     @GetMapping("/{book}/statement")
@@ -88,7 +88,7 @@ final class BudgetExplorerController implements PortalModule {
 
     private SpendingPageWriter spending(HtmlPage page, String book) {
         return new SpendingPageWriter(
-                context, page, book, summaries.get(book), context.time().toLocalDate(clock.instant()));
+                context, page, book, summaries.get(book, context.time().toLocalDate(clock.instant())));
     }
 
     private BookPageWriter writer(HtmlPage page, String book) {

@@ -16,6 +16,7 @@ import java.net.URLEncoder;
 import java.time.LocalDate;
 import java.time.Month;
 import java.time.YearMonth;
+import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +45,10 @@ final class SpendingPageWriter extends BookPageWriter {
     private final int year;
     private final int other;
 
-    SpendingPageWriter(BookContext context, HtmlPage page, String name, SpendingSummary summary, LocalDate today) {
+    SpendingPageWriter(BookContext context, HtmlPage page, String name, SpendingSummary summary) {
         super(context, page, BookService.VISITOR, name);
         this.summary = summary;
-        this.today = today;
+        this.today = summary.today();
         years = summary.years();
         if (years.isEmpty()) {
             years.add(today.getYear());
@@ -61,6 +62,21 @@ final class SpendingPageWriter extends BookPageWriter {
                 .filter(known -> known.toString().equals(page.parameter(parameter)))
                 .findFirst()
                 .orElse(otherwise);
+    }
+
+    @Override
+    void writePeriod() {
+        NavigableSet<Integer> posted = summary.postedYears();
+        if (!posted.isEmpty()) {
+            String key = posted.size() == 1 ? "books.period.year" : "books.period.years";
+            page.add(element(
+                    "p",
+                    "book-period",
+                    element(
+                            "strong",
+                            "",
+                            t(key, posted.first().toString(), posted.last().toString()))));
+        }
     }
 
     /** Writes the accounts and payments that match the parameter {@code q}. */
@@ -176,11 +192,13 @@ final class SpendingPageWriter extends BookPageWriter {
             page.add(paragraph(t("books.years.none", String.valueOf(other))));
         }
         List<String> lines = summary.lines(List.of(year, other));
+        List<Integer> both = List.of(year, other);
         HtmlTable table = new HtmlTable(
-                t("books.years"), List.of(t("books.line"), spentIn(year), spentIn(other), t("books.change")));
+                t("books.years"),
+                List.of(t("books.line"), comparedHeading(year, both), comparedHeading(other, both), t("books.change")));
         for (String line : currentRows(lines)) {
-            BigDecimal now = summary.spent(line, year);
-            BigDecimal before = summary.spent(line, other);
+            BigDecimal now = comparedSum(line, year, both);
+            BigDecimal before = comparedSum(line, other, both);
             BigDecimal change = now.subtract(before);
             String sign = change.signum() > 0 ? "+" : "";
             String share = before.signum() > 0 ? " (" + sign + percentage(change, before) + ")" : "";
@@ -192,7 +210,7 @@ final class SpendingPageWriter extends BookPageWriter {
         }
         finish(
                 "",
-                List.of(year, other),
+                both,
                 lines.isEmpty(),
                 alignRight(table, 1, 2, 3),
                 pager(lines, "/years?year=" + year + "&with=" + other));
@@ -207,12 +225,28 @@ final class SpendingPageWriter extends BookPageWriter {
             page.add(emptyState(t("books.spending.none")));
         } else {
             page.add(facts(shown.stream()
-                            .map(each -> Map.entry(spentIn(each), formatter.money(summary.spent(account, each))))
+                            .map(each -> Map.entry(
+                                    comparedHeading(each, shown), formatter.money(comparedSum(account, each, shown))))
                             .toList())
                     .addClass("across"));
             page.add(unitHint()).add(content);
         }
         page.add(element("p", "hint", t("books.spending.delay")));
+    }
+
+    /** Beside the current year, another one counts only up to the same day. */
+    private boolean isCutShort(int shown, List<Integer> compared) {
+        return shown != today.getYear() && compared.contains(today.getYear());
+    }
+
+    private BigDecimal comparedSum(String account, int shown, List<Integer> compared) {
+        return isCutShort(shown, compared) ? summary.spentToDate(account, shown) : summary.spent(account, shown);
+    }
+
+    private String comparedHeading(int shown, List<Integer> compared) {
+        String day = DateTimeFormatter.ofPattern(t("books.day-pattern"), page.locale())
+                .format(today);
+        return isCutShort(shown, compared) ? t("books.spent-until", String.valueOf(shown), day) : spentIn(shown);
     }
 
     /** Says if the year is not over, because its sums are then not comparable with another's. */

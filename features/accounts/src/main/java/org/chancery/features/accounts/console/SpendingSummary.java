@@ -3,6 +3,7 @@ package org.chancery.features.accounts.console;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.time.LocalDate;
+import java.time.MonthDay;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
@@ -37,6 +38,9 @@ final class SpendingSummary {
     private final Map<String, Map<YearMonth, BigDecimal>> byAccount = new HashMap<>();
     private final Map<String, String> accountTexts = new TreeMap<>();
     private final Deque<Map.Entry<Payment, String>> newest = new ArrayDeque<>();
+    private final Map<String, Map<Integer, BigDecimal>> toDate = new HashMap<>();
+    private final NavigableSet<Integer> postedYears = new TreeSet<>();
+    private final LocalDate today;
     private boolean complete = true;
 
     /**
@@ -44,7 +48,14 @@ final class SpendingSummary {
      * @param names returns an account's names in all languages
      * @param maxSearched how many of the newest payments can be searched; the sums cover all
      */
-    SpendingSummary(Book book, Iterable<Transfer> journal, ZoneId zone, UnaryOperator<String> names, int maxSearched) {
+    SpendingSummary(
+            Book book,
+            Iterable<Transfer> journal,
+            ZoneId zone,
+            LocalDate today,
+            UnaryOperator<String> names,
+            int maxSearched) {
+        this.today = today;
         this.book = book;
         this.maxSearched = maxSearched;
         for (Transfer transfer : journal) {
@@ -52,6 +63,8 @@ final class SpendingSummary {
                 accountTexts.computeIfAbsent(
                         account, _ -> normalize(BookFormatter.key(account) + " " + names.apply(account)));
             }
+            LocalDate day = LocalDate.ofInstant(transfer.at(), zone);
+            postedYears.add(day.getYear());
             Payment payment = transfer.kind() == Kind.REVERSAL
                     ? new Payment(
                             transfer,
@@ -60,7 +73,7 @@ final class SpendingSummary {
                             transfer.amount().negate())
                     : new Payment(transfer, transfer.from(), transfer.to(), transfer.amount());
             if (book.hasLimit(payment.line()) && !book.hasLimit(payment.payee())) {
-                add(payment, LocalDate.ofInstant(transfer.at(), zone));
+                add(payment, day);
             }
         }
     }
@@ -71,6 +84,12 @@ final class SpendingSummary {
         for (String account : List.of(payment.line(), payment.payee())) {
             byAccount.computeIfAbsent(account, _ -> new HashMap<>()).merge(month, payment.amount(), BigDecimal::add);
         }
+        if (!MonthDay.from(day).isAfter(MonthDay.from(today))) {
+            for (String account : List.of("", payment.line(), payment.payee())) {
+                toDate.computeIfAbsent(account, _ -> new HashMap<>())
+                        .merge(day.getYear(), payment.amount(), BigDecimal::add);
+            }
+        }
         Transfer transfer = payment.transfer();
         newest.addFirst(Map.entry(
                 payment,
@@ -79,6 +98,21 @@ final class SpendingSummary {
             newest.removeLast();
             complete = false;
         }
+    }
+
+    /** Returns the day on which it was made. */
+    LocalDate today() {
+        return today;
+    }
+
+    /** Returns the years that have any transfer. */
+    NavigableSet<Integer> postedYears() {
+        return new TreeSet<>(postedYears);
+    }
+
+    /** Returns what was spent from the start of a year up to and including today's day and month. */
+    BigDecimal spentToDate(String account, int year) {
+        return toDate.getOrDefault(account, Map.of()).getOrDefault(year, book.toDecimal(0));
     }
 
     /** Returns the years that have payments. */

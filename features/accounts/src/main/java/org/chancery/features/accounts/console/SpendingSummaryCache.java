@@ -2,6 +2,7 @@ package org.chancery.features.accounts.console;
 
 import static org.chancery.features.accounts.BookService.VISITOR;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class SpendingSummaryCache {
     }
 
     /** @throws org.chancery.engine.api.EngineException.NotFound unless the book is published */
-    SpendingSummary get(String name) {
+    SpendingSummary get(String name, LocalDate today) {
         DeployedBook deployed = context.books().get(VISITOR, name);
         if (!summaries.containsKey(name)) {
             building.lock();
@@ -45,7 +46,7 @@ final class SpendingSummaryCache {
             Cached cached = summaries.get(name);
             long start = System.nanoTime();
             if (cached == null || start - cached.expiresAt() > 0) {
-                SpendingSummary summary = build(deployed);
+                SpendingSummary summary = build(deployed, today);
                 long end = System.nanoTime();
                 cached = new Cached(summary, end + REUSE_FACTOR * (end - start));
                 summaries.put(name, cached);
@@ -56,7 +57,7 @@ final class SpendingSummaryCache {
         }
     }
 
-    private SpendingSummary build(DeployedBook deployed) {
+    private SpendingSummary build(DeployedBook deployed, LocalDate today) {
         String name = deployed.book().name();
         BookFormatter chinese = new BookFormatter(context, VISITOR, deployed, Locale.SIMPLIFIED_CHINESE);
         BookFormatter english = new BookFormatter(context, VISITOR, deployed, Locale.ENGLISH);
@@ -71,6 +72,7 @@ final class SpendingSummaryCache {
                 deployed.book(),
                 journal::iterator,
                 context.time().zone(),
+                today,
                 account -> chinese.label(account) + " " + english.label(account),
                 MAX_SEARCHED);
     }

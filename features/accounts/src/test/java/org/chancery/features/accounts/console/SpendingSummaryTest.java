@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -54,6 +55,15 @@ class SpendingSummaryTest {
     }
 
     @Test
+    void earlierYearsCanBeCutAtTodaysDayAndMonth() {
+        SpendingSummary summary = summarize(10);
+
+        assertThat(summary.spentToDate("", 2026)).isEqualByComparingTo("30");
+        assertThat(summary.spentToDate("line:1", 2025)).isZero();
+        assertThat(summary.postedYears()).containsExactly(2024, 2025, 2026);
+    }
+
+    @Test
     void searchNeedsEveryWordInAnyCaseOrWidth() {
         SpendingSummary summary = summarize(10);
 
@@ -83,6 +93,7 @@ class SpendingSummaryTest {
                 BOOK,
                 JOURNAL,
                 ZoneOffset.ofHours(8),
+                LocalDate.parse("2027-02-01"),
                 account -> account.equals("payee:A") ? "云杉教学设备 Spruce" : "",
                 maxSearched);
     }
