@@ -85,6 +85,7 @@ class NextActionScenarioIT {
         assertThat(UNEXPLAINED).as("letters without a reason").isEmpty();
         assertThat(SEEN)
                 .contains("letter ACCEPTANCE", "letter CORRECTIONS", "letter REVOCATION")
+                .contains("letter RESULT", "letter NOTICE")
                 .contains("supplement TASK ENDS", "confirm TASK ENDS", "answer TASK CONTINUES", "exam TASK WAITS")
                 .contains("payDeposit PAYMENT CONTINUES", "openBid TASK CONTINUES", "deposit PAYMENT ENDS")
                 .contains("agree INVITATION ENDS", "signAsSeller TASK ENDS", "examine INSTRUCTION WAITS")
@@ -158,6 +159,19 @@ class NextActionScenarioIT {
             DocumentContent content = printing.readLetter(citizen(file.applicant()), file.number(), letter.number());
             Status status = content.letter().orElseThrow().status();
             SEEN.add("letter " + letter.kind());
+            assertThat(content.fields())
+                    .as(where)
+                    .extracting(DocumentContent.Field::key)
+                    .doesNotContain("riskScore");
+            if (summary.service().equals("tax-audit") && letter.kind() == LetterKind.NOTICE) {
+                Map<String, Object> printed = new HashMap<>();
+                content.fields()
+                        .forEach(field -> printed.put(field.key(), field.value().orElseThrow()));
+                assertThat(printed)
+                        .containsEntry(PrintService.ADDRESSEE_FIELD, "南京示例机电有限公司")
+                        .containsKey("lastDayToPay");
+                assertThat(printed.get("taxOwed").toString()).matches("\\d+\\.\\d\\d");
+            }
             if (Set.of(LetterKind.CORRECTIONS, LetterKind.REFUSAL, LetterKind.REVOCATION)
                             .contains(letter.kind())
                     && content.fields().isEmpty()
