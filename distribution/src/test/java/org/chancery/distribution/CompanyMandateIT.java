@@ -69,7 +69,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag(Suite.BROWSER)
 class CompanyMandateIT {
 
-    private static final String GRANT = "fund-grant";
+    private static final String REVIEW = "fund-review";
+    private static final String PROJECT = "CY-2025-0100";
     private static final String CODE = "91440300MA5G7HKP74";
     private static final String NAME = "深圳示例精密制造有限公司";
     private static final String COMPANY = Principal.companyId(CODE);
@@ -113,7 +114,7 @@ class CompanyMandateIT {
         form.locator("summary").click();
         form.locator("#name-" + COMPANY).fill("何雨桐");
         form.locator("#identifier-" + COMPANY).fill(BUYER_ID);
-        form.locator("input[value=fund-grant]").check();
+        form.locator("input[value=fund-review]").check();
         screens.check(owner, "mandate-form", language);
         form.locator("button").click();
         owner.locator("#second-factor-demo").click();
@@ -123,12 +124,10 @@ class CompanyMandateIT {
         assertThat(ending).hasCount(1);
         screens.check(owner, "mandates", language);
 
-        Page agent = phone("buyer", language, "apply/form/" + GRANT);
+        Page agent = phone("buyer", language, "apply/form/" + REVIEW);
         assertThat(agent.locator(".notice-title")).containsText(NAME);
-        agent.locator("input[id$='-projectTitle']").fill("Robots");
-        agent.locator("input[id$='-grantAmount']").fill("100");
-        agent.locator("input[id$='-ownFunds']").fill("200");
-        agent.locator("input[id*='-approvedPurposes']").first().check();
+        agent.getByLabel(PROJECT).check();
+        agent.locator("textarea[id$='-report']").fill("Robots");
         agent.locator("input[type=file]")
                 .all()
                 .forEach(input ->
@@ -142,7 +141,7 @@ class CompanyMandateIT {
         String number = agent.locator(".confirmation .case-number").textContent();
         assertThat(agent.locator(".tracking-code")).hasCount(0);
         assertThat(engine.documents().documentSet(user("founder"), number).documents())
-                .hasSize(2);
+                .hasSize(1);
         assertThat(engine.cases().view(user("buyer"), number).fields())
                 .filteredOn(field -> field.name().equals("contactName"))
                 .extracting(CaseService.Field::verification)
@@ -159,7 +158,7 @@ class CompanyMandateIT {
         ending.locator("summary").click();
         ending.locator("button").click();
         assertThat(ending).hasCount(0);
-        assertThat(agent.locator("body")).not().containsText("Robots"); // without a reload
+        assertThat(agent.locator("body")).not().containsText(PROJECT); // without a reload
     }
 
     @ParameterizedTest
@@ -224,7 +223,7 @@ class CompanyMandateIT {
         foreign.put("creditCode", "91440300MA5EX0324L");
 
         assertRefused(
-                "case.only-for-companies", () -> engine.cases().start(user("founder"), GRANT, application(), key()));
+                "case.only-for-companies", () -> engine.cases().start(user("founder"), REVIEW, application(), key()));
         assertRefused("mandate.missing", () -> apply(user("buyer")));
         assertRefused(
                 "case.only-for-staff", () -> engine.cases().start(user("founder"), "public-tender", Map.of(), key()));
@@ -233,14 +232,15 @@ class CompanyMandateIT {
         assertRefused(
                 "case.only-for-people",
                 () -> engine.cases().startForPrincipal(user("founder"), COMPANY, "land-enquiry", Map.of(), key()));
-        assertThatThrownBy(() -> engine.cases().startForPrincipal(user("founder"), COMPANY, GRANT, foreign, key()))
+        assertThatThrownBy(() -> engine.cases().startForPrincipal(user("founder"), COMPANY, REVIEW, foreign, key()))
                 .isInstanceOfSatisfying(
                         EngineException.InvalidInput.class,
                         invalid ->
                                 assertThat(invalid.problems().getFirst().code()).isEqualTo("mandate.other-company"));
         assertThat(mandates.listDelegableServices(user("founder").personId()))
                 .contains("land-enquiry")
-                .doesNotContain("property-transfer", "provident-fund", "identity-change", GRANT);
+                .doesNotContain("property-transfer", "provident-fund", "identity-change", REVIEW);
+        assertThat(mandates.listDelegableServices(COMPANY)).contains(REVIEW).doesNotContain("fund-grant");
     }
 
     @Test
@@ -248,7 +248,7 @@ class CompanyMandateIT {
         Actor agent = newCitizen("agent", "A0000001");
         Actor foreign = newCitizen("foreign", "A0000002");
         Actor stranger = newCitizen("stranger", "A0000003");
-        String mandate = grant("founder", COMPANY, agent, GRANT);
+        String mandate = grant("founder", COMPANY, agent, REVIEW);
         grant("founder", COMPANY, foreign, "tender-bid");
         grant("buyer", user("buyer").personId(), foreign, "land-enquiry");
         assertThat(post("agent").statusCode()).isEqualTo(200);
@@ -287,10 +287,10 @@ class CompanyMandateIT {
         String company = Principal.companyId(code);
         Actor agent = newCitizen("accountant", "A0000004");
         register(code, FOUNDER_ID);
-        grant("founder", company, agent, GRANT);
+        grant("founder", company, agent, REVIEW);
         Map<String, Object> form = new HashMap<>(application());
-        form.putAll(Map.of("creditCode", code, "companyName", "Second Company"));
-        String number = engine.cases().startForPrincipal(agent, company, GRANT, form, key());
+        form.put("creditCode", code);
+        String number = engine.cases().startForPrincipal(agent, company, REVIEW, form, key());
 
         register(code, BUYER_ID);
 
@@ -309,8 +309,8 @@ class CompanyMandateIT {
         Actor owner = newCitizen("owner", "310101198506150219");
         register(code, "310101198506150219");
         Map<String, Object> form = new HashMap<>(application());
-        form.putAll(Map.of("creditCode", code, "companyName", "Second Company"));
-        String number = engine.cases().startForPrincipal(owner, company, GRANT, form, key());
+        form.put("creditCode", code);
+        String number = engine.cases().startForPrincipal(owner, company, REVIEW, form, key());
 
         String revocation = engine.cases()
                 .start(
@@ -328,7 +328,7 @@ class CompanyMandateIT {
         }
 
         assertThat(holdings("owner")).doesNotContain(code);
-        assertRefused("mandate.missing", () -> engine.cases().startForPrincipal(owner, company, GRANT, form, key()));
+        assertRefused("mandate.missing", () -> engine.cases().startForPrincipal(owner, company, REVIEW, form, key()));
         engine.cases().withdraw(owner, number);
     }
 
@@ -405,7 +405,7 @@ class CompanyMandateIT {
         try (HttpClient client = HttpClient.newHttpClient()) {
             return client.send(
                     HttpRequest.newBuilder(URI.create(
-                                    console.address() + "engine-rest/process-definition/key/fund-grant/start"))
+                                    console.address() + "engine-rest/process-definition/key/fund-review/start"))
                             .header(
                                     "Authorization",
                                     "Basic " + Base64.getEncoder().encodeToString(login))
@@ -438,25 +438,11 @@ class CompanyMandateIT {
     }
 
     private static Map<String, Object> application() {
-        return Map.of(
-                "companyName",
-                NAME,
-                "creditCode",
-                CODE,
-                "projectTitle",
-                "Line",
-                "grantAmount",
-                100,
-                "ownFunds",
-                200,
-                "approvedPurposes",
-                List.of("equipment"),
-                "contactName",
-                "Agent");
+        return Map.of("creditCode", CODE, "reviewedProject", PROJECT, "report", "Done", "contactName", "Agent");
     }
 
     private static String apply(Actor agent) {
-        return engine.cases().startForPrincipal(agent, COMPANY, GRANT, application(), key());
+        return engine.cases().startForPrincipal(agent, COMPANY, REVIEW, application(), key());
     }
 
     private static String grant(String grantor, String principal, Actor agent, String service) {
