@@ -49,7 +49,9 @@ class ShippedPublicationsTest {
             assertThat(publications)
                     .filteredOn(finding -> finding.code().equals("publication.attachments"))
                     .extracting(Finding::details)
-                    .containsExactly(Map.of("name", "policies", "fields", "fileHash"));
+                    .containsExactlyInAnyOrder(
+                            Map.of("name", "policies", "fields", "fileHash"),
+                            Map.of("name", "tenders", "fields", "documentsHash"));
             assertThat(describe(publications, "disclosure.declared"))
                     .containsExactlyInAnyOrder(
                             "public-tender.bpmn: bidCount from tender-tallies",

@@ -31,7 +31,7 @@ record StaffEnrolmentService(OrganisationTransactions transactions) {
     private static int write(Connection connection, List<Actor> people) {
         StaffRepository staff = new StaffRepository(connection);
         Map<String, Actor> listed = new HashMap<>();
-        staff.findAll().forEach(member -> listed.put(member.personId(), member.account()));
+        staff.findAccounts().forEach(account -> listed.put(account.personId(), account));
         Map<String, Actor> accounts = new LinkedHashMap<>();
         people.forEach(person -> accounts.put(person.personId(), withDepartmentGroupsOnly(person)));
         accounts.values()

@@ -32,16 +32,20 @@ public record StaffRepository(Connection connection) {
             return new Member(actor, position, onDuty, Set.copyOf(effectiveGroups), jurisdictions);
         }
 
-        /** A disabled account is listed with its groups but without roles, and takes no tasks. */
+        /** A disabled account is stored with its groups but without roles, and takes no tasks. */
         Member member() {
-            return account.roles().isEmpty()
-                    ? new Member(account, position, onDuty, Set.of(), jurisdictions)
-                    : toMember(account);
+            boolean disabled = account.roles().isEmpty() && !account.groups().contains(TaskAssignment.workerGroup(account));
+            return toMember(disabled ? new Actor(account.personId(), account.organisation(), Set.of(), Set.of()) : account);
         }
     }
 
     public List<Member> findAll() {
         return queryMembers(" order by s.PERSON_ID_");
+    }
+
+    /** Returns the accounts as they are stored, with the groups that position, duty or disabling withhold. */
+    public List<Actor> findAccounts() {
+        return Jdbc.query(connection, SELECT, row -> mapRow(row).account());
     }
 
     public List<Member> findByOrganisation(String organisation) {

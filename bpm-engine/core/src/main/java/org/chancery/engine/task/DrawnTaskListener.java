@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.NotPermitted;
-import org.chancery.engine.api.account.OrganisationService.Member;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.organisation.TaskAssignment;
 import org.chancery.engine.persistence.CaseRepository;
@@ -76,18 +75,18 @@ final class DrawnTaskListener implements TaskListener {
                 new CaseRepository(connection).findByRoot(task.getExecution().getRootProcessInstanceId());
         TaskAssignment assignment = UserTaskGuard.assignmentOf(task);
         Set<String> holders = findOtherHolders(task);
-        return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll())
+        return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAccounts())
                 .stream()
-                .filter(member -> member.account().groups().contains(assignment.group()))
-                .filter(member -> member.account().hasRole(Actor.Role.CLERK)
-                        || member.account().roles().isEmpty()) // disabled
+                .filter(member -> member.groups().contains(assignment.group()))
+                .filter(member -> member.hasRole(Actor.Role.CLERK)
+                        || member.roles().isEmpty()) // disabled
                 .filter(member -> !holders.contains(member.personId()) && !after.equals(Optional.of(member.personId())))
                 .sorted(Comparator.comparing(
                         member -> rank.apply(member.personId()),
                         Comparator.comparing((String hash) -> hash.compareTo(start) < 0)
                                 .thenComparing(Comparator.naturalOrder())))
-                .filter(member -> new UserTaskPermissions(task, assignment, member.account()).canBeDrawn())
-                .map(Member::personId)
+                .filter(member -> new UserTaskPermissions(task, assignment, member).canBeDrawn())
+                .map(Actor::personId)
                 .filter(person -> file.filter(found -> OwnCaseCheck.isOwnCase(connection, found, person))
                         .isEmpty())
                 .findFirst();
