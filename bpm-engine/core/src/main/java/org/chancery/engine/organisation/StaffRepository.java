@@ -34,8 +34,10 @@ public record StaffRepository(Connection connection) {
 
         /** A disabled account is stored with its groups but without roles, and takes no tasks. */
         Member member() {
-            boolean disabled = account.roles().isEmpty() && !account.groups().contains(TaskAssignment.workerGroup(account));
-            return toMember(disabled ? new Actor(account.personId(), account.organisation(), Set.of(), Set.of()) : account);
+            boolean disabled =
+                    account.roles().isEmpty() && !account.groups().contains(TaskAssignment.workerGroup(account));
+            return toMember(
+                    disabled ? new Actor(account.personId(), account.organisation(), Set.of(), Set.of()) : account);
         }
     }
 

@@ -78,8 +78,8 @@ final class DrawnTaskListener implements TaskListener {
         return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAccounts())
                 .stream()
                 .filter(member -> member.groups().contains(assignment.group()))
-                .filter(member -> member.hasRole(Actor.Role.CLERK)
-                        || member.roles().isEmpty()) // disabled
+                .filter(member ->
+                        member.hasRole(Actor.Role.CLERK) || member.roles().isEmpty()) // disabled
                 .filter(member -> !holders.contains(member.personId()) && !after.equals(Optional.of(member.personId())))
                 .sorted(Comparator.comparing(
                         member -> rank.apply(member.personId()),
