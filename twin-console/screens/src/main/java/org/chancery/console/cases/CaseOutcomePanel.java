@@ -84,8 +84,10 @@ class CaseOutcomePanel extends Section {
                     .toList();
         }
         return switch (status) {
-            case GRANTED, GRANTED_IN_PART, COMPLETED ->
+            case GRANTED, GRANTED_IN_PART, COMPLETED, TERMINATED ->
                 filled.stream()
+                        .filter(field -> status != Status.TERMINATED
+                                || outline.reasonFields().contains(field.name()))
                         .filter(field -> outline.fields().get(field.name()) instanceof ServiceOutline.Field declared
                                 && declared.result()
                                 && declared.source() == ServiceOutline.Source.COMPUTED)
