@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.EngineException.NotPermitted;
-import org.chancery.engine.api.account.OrganisationService.Member;
 import org.chancery.engine.organisation.StaffRepository;
 import org.chancery.engine.organisation.TaskAssignment;
 import org.chancery.engine.persistence.CaseRepository;
@@ -31,8 +30,11 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
  * lot and their id, so cases with the same lot get the same people. The first who may do the task, and holds no other
  * task of the case, gets it. If there is none, the task stays open to the group.
  *
- * <p>Nobody chooses a replacement: once the holder has had the task for three days, a supervisor can pass it to the next
- * person in that order.
+ * <p>Only an account's groups count, because changing them takes two administrators. One alone can set a person off
+ * duty, change their position or disable them, so none of that removes anyone from the draw.
+ *
+ * <p>Nobody chooses a replacement: once the holder has had the task for three days, a supervisor who is no administrator
+ * can pass it to the next person in that order.
  */
 final class DrawnTaskListener implements TaskListener {
 
@@ -73,17 +75,18 @@ final class DrawnTaskListener implements TaskListener {
                 new CaseRepository(connection).findByRoot(task.getExecution().getRootProcessInstanceId());
         TaskAssignment assignment = UserTaskGuard.assignmentOf(task);
         Set<String> holders = findOtherHolders(task);
-        return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAll())
+        return TaskAuthorizationSession.queryOrganisation(connection, main -> new StaffRepository(main).findAccounts())
                 .stream()
                 .filter(member -> member.groups().contains(assignment.group()))
-                .filter(member -> member.account().hasRole(Actor.Role.CLERK))
+                .filter(member ->
+                        member.hasRole(Actor.Role.CLERK) || member.roles().isEmpty()) // disabled
                 .filter(member -> !holders.contains(member.personId()) && !after.equals(Optional.of(member.personId())))
                 .sorted(Comparator.comparing(
                         member -> rank.apply(member.personId()),
                         Comparator.comparing((String hash) -> hash.compareTo(start) < 0)
                                 .thenComparing(Comparator.naturalOrder())))
-                .filter(member -> new UserTaskPermissions(task, assignment, member.account()).canClaim())
-                .map(Member::personId)
+                .filter(member -> new UserTaskPermissions(task, assignment, member).canBeDrawn())
+                .map(Actor::personId)
                 .filter(person -> file.filter(found -> OwnCaseCheck.isOwnCase(connection, found, person))
                         .isEmpty())
                 .findFirst();
