@@ -258,6 +258,7 @@ public final class OrganisationFixture implements AutoCloseable {
 
     /** Asserts that the action is rejected with this code and that nothing is recorded. */
     void assertRejected(String code, ThrowingCallable action) {
+        node.runBackgroundTasks(); // a moved clock leaves escalations due, which they would record at any moment
         long head = ledger.head().size();
         assertThat(errorCode(catchThrowable(action))).isEqualTo(code);
         assertThat(ledger.head().size()).isEqualTo(head);

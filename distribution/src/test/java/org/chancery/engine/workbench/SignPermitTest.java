@@ -104,6 +104,7 @@ class SignPermitTest {
             approve.form   | height > entry     | secondScore > entry    | form.warn-if
             approve.form   | "roads"            | "lanes"                | entry-task.unknown-register
             sign.bpmn      | applicant, colleagues | everyone            | model.anonymous-to
+            sign.bpmn      | "restrictedFacts"  | "letterAddressee" value="nobody" /><camunda:property name="restrictedFacts" | model.letter-field
             second.form    | "key": "secondScore", "properties": { | "key": "secondScore", "properties": {"title": "true", | model.restricted-fact
             signs.register | "to": "expired"    | "to": "gone"           | declaration.date-rule.set
             signs.register | "field": "until"   | "field": "site"        | declaration.date-rule.field

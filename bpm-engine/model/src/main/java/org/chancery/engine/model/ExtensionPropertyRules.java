@@ -2,6 +2,7 @@ package org.chancery.engine.model;
 
 import static org.chancery.engine.model.ModelRule.finding;
 
+import org.chancery.engine.template.SetStatusTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -261,6 +262,23 @@ final class ExtensionPropertyRules {
                 .filter(key -> process.findColumnField(
                                 key, form -> Optional.ofNullable(files.forms().get(form)))
                         .isEmpty());
+    }
+
+    /** Requires that a letter prints only fields of the case, because it would silently omit any other. */
+    static Stream<Finding> checkLetterFields(ParsedDeployment files, ModelFile file, Element element) {
+        if (!BpmnDom.isProperty(element, SetStatusTask.LETTER_FIELDS.name())
+                && !BpmnDom.isProperty(element, ProcessMetadataParser.LETTER_ADDRESSEE)) {
+            return Stream.empty();
+        }
+        return BpmnDom.parseNames(element.getAttribute("value")).stream()
+                .filter(key -> files.forms().values().stream()
+                        .allMatch(form -> form.field(key).isEmpty()))
+                .filter(key -> file.processKeys()
+                        .noneMatch(process -> ProcessMetadataParser.parse(file, process)
+                                .templateResults()
+                                .contains(key)))
+                .sorted()
+                .map(key -> finding(file, element, "model.letter-field", Map.of("name", key)));
     }
 
     /** Requires every element that sends to another case to specify the message and the recipient. */

@@ -60,6 +60,7 @@ public final class ModelRuleChecker {
             ModelRule.eachElement(ExtensionPropertyRules::checkTargetDuration),
             ModelRule.eachElement(ExtensionPropertyRules::checkJurisdiction),
             ModelRule.eachElement(ExtensionPropertyRules::checkInboxColumns),
+            ModelRule.eachElement(ExtensionPropertyRules::checkLetterFields),
             ModelRule.eachElement(ExtensionPropertyRules::checkMessage),
             new ConcealmentRule(),
             new PropertyNameRule(),

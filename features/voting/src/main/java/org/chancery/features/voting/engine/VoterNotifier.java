@@ -3,11 +3,12 @@ package org.chancery.features.voting.engine;
 import java.text.MessageFormat;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.IdentityBindingService;
@@ -18,8 +19,8 @@ import org.chancery.features.voting.ElectionService.Phase;
 import org.chancery.features.voting.engine.ElectionRepository.StoredElection;
 
 /**
- * Tells the voters who have an account that voting has opened. Only a leader that saw the election before it opened
- * does so, because a restart must not write to the whole roll again.
+ * Tells the voters who have an account that voting has opened. A new leader starts afresh, so a voter may be
+ * told twice, but a restart loses no message.
  */
 final class VoterNotifier implements Runnable {
 
@@ -28,7 +29,7 @@ final class VoterNotifier implements Runnable {
 
     private final ModuleContext context;
     private final CredentialAuthority credentials;
-    private final Map<String, Phase> lastSeen = new HashMap<>();
+    private final Set<String> announced = new HashSet<>();
     private final Deque<Runnable> unsent = new ArrayDeque<>();
 
     VoterNotifier(ModuleContext context, CredentialAuthority credentials) {
@@ -41,11 +42,11 @@ final class VoterNotifier implements Runnable {
         List<StoredElection> active =
                 context.transactions().run(connection -> new ElectionRepository(connection).findActive());
         for (StoredElection election : active) {
-            if (election.phase() == Phase.OPEN && lastSeen.getOrDefault(election.id(), Phase.OPEN) != Phase.OPEN) {
+            if (election.phase() == Phase.OPEN && !announced.contains(election.id())) {
                 Map<String, String> texts = compose(election.terms().name());
                 credentials.listIdentifiers(election.terms()).forEach(voter -> unsent.add(() -> tell(voter, texts)));
+                announced.add(election.id());
             }
-            lastSeen.put(election.id(), election.phase());
         }
         for (int sent = 0; sent < VOTERS_PER_RUN && !unsent.isEmpty(); sent++) {
             unsent.remove().run();
