@@ -2,7 +2,6 @@ package org.chancery.engine.model;
 
 import static org.chancery.engine.model.ModelRule.finding;
 
-import org.chancery.engine.template.SetStatusTask;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import org.chancery.engine.model.graph.GraphSearch;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormSchema;
 import org.chancery.engine.spi.model.ProcessMetadata;
+import org.chancery.engine.template.SetStatusTask;
 import org.w3c.dom.Element;
 
 /** The rules for the extension properties of processes and steps. */
