@@ -328,12 +328,13 @@ public final class CaseAccessPolicy {
                     && !ActorAuthority.of(actor)
                             .workScopesFor(assignment, Optional.of(file))
                             .isEmpty()) {
+                boolean showsRestricted = !restricted.isEmpty()
+                        && UserTaskPermissions.of(task.getId(), actor)
+                                .filter(UserTaskPermissions::isAvailable)
+                                .isPresent();
                 files.form(task.getProcessDefinitionId(), form).fields().stream()
                         .map(FormField::key)
-                        .filter(key -> !restricted.contains(key)
-                                || UserTaskPermissions.of(task.getId(), actor)
-                                        .filter(UserTaskPermissions::isAvailable)
-                                        .isPresent())
+                        .filter(key -> showsRestricted || !restricted.contains(key))
                         .forEach(shown::add);
             }
         }

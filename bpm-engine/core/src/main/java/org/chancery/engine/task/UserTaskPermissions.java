@@ -86,7 +86,7 @@ public final class UserTaskPermissions {
 
     /** Returns whether the user holds the task, or could take it now. */
     public boolean isAvailable() {
-        return canClaim() && (assignment.assignee().isEmpty() || isAssignee());
+        return (assignment.assignee().isEmpty() || isAssignee()) && canClaim(); // which may read the whole history
     }
 
     /** Returns whether the user is the assignee or substitutes for them. */
