@@ -312,22 +312,12 @@ class CompanyMandateIT {
         form.put("creditCode", code);
         String number = engine.cases().startForPrincipal(owner, company, REVIEW, form, key());
 
-        String revocation = engine.cases()
-                .start(
-                        user("buyer"),
-                        "business-licence-revocation",
-                        Map.of("creditCode", code, "report", "Fraud"),
-                        key());
-        for (Actor clerk : List.of(user("registrar"), user("registrar2"))) {
-            assertThat(holdings("owner")).contains(code);
-            engine.tasks()
-                    .complete(
-                            clerk,
-                            engine.tasks().inbox(clerk, revocation).getFirst().id(),
-                            Map.of("measure", "revoke", "ground", "Proven"));
-        }
+        assertThat(holdings("owner")).contains(code);
+        Map<String, String> closure = new HashMap<>(companyEntry(code, "310101198506150219"));
+        closure.put("closed", "true");
+        RegisterSentences.load(engine, "companies", closure);
 
-        assertThat(holdings("owner")).doesNotContain(code);
+        await().atMost(Duration.ofMinutes(1)).until(() -> !holdings("owner").contains(code));
         assertRefused("mandate.missing", () -> engine.cases().startForPrincipal(owner, company, REVIEW, form, key()));
         engine.cases().withdraw(owner, number);
     }
@@ -418,19 +408,20 @@ class CompanyMandateIT {
         }
     }
 
+    private static Map<String, String> companyEntry(String code, String representative) {
+        return Map.of(
+                "creditCode", code,
+                "companyName", "Second Company",
+                "companyType", "limited",
+                "registeredCapital", "1000",
+                "scope", "[\"software\"]",
+                "division", "650102",
+                "address", "2 Example Road",
+                "legalRepId", representative);
+    }
+
     private static void register(String code, String representative) {
-        RegisterSentences.load(
-                engine,
-                "companies",
-                Map.of(
-                        "creditCode", code,
-                        "companyName", "Second Company",
-                        "companyType", "limited",
-                        "registeredCapital", "1000",
-                        "scope", "[\"software\"]",
-                        "division", "650102",
-                        "address", "2 Example Road",
-                        "legalRepId", representative));
+        RegisterSentences.load(engine, "companies", companyEntry(code, representative));
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> engine.service(HoldingService.class)
                         .findRepresented(representative)
