@@ -44,6 +44,10 @@ public interface SignatureService {
     @Command("signatures.sign")
     void sign(Actor actor, @RouteByCase String caseNumber, int number, PasskeySignature signature);
 
+    /** Returns whether the key with this {@linkplain PasskeySignature#keyId fingerprint} is blocked now. */
+    @Permission(Permission.Check.NODE)
+    boolean isKeyBlocked(String keyId);
+
     /** Returns the id of the user's open task that asks for nothing but their signature on this document. */
     @Permission(OBJECT)
     Optional<String> findSigningTask(Actor actor, @RouteByCase String caseNumber, String document);

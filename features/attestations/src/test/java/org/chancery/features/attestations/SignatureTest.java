@@ -99,6 +99,8 @@ class SignatureTest {
                 node.engine,
                 "identity-keys",
                 Map.of("keyId", passkey.sign(new byte[0], false).keyId(), "keyBatch", "roca"));
+        assertThat(signatures.isKeyBlocked(passkey.sign(new byte[0], false).keyId()))
+                .isFalse();
 
         DogPack.load(
                 node.engine,
@@ -112,6 +114,8 @@ class SignatureTest {
 
         assertRefused("signature.blocked", () -> node.sign(seller, later, passkey));
         assertThat(signatures.list(seller, earlier).getFirst().signed()).containsKey("applicant");
+        assertThat(signatures.isKeyBlocked(passkey.sign(new byte[0], false).keyId()))
+                .isTrue();
 
         DogPack.load(
                 node.engine,

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.account.AccountStore;
+import org.chancery.console.account.PasskeySigner;
 import org.chancery.console.account.ReplicatedAccountStore;
 import org.chancery.console.account.SecondFactorPrompt;
 import org.chancery.console.delivery.MailSender;
@@ -134,8 +135,9 @@ class LoginConfiguration {
             AccountStore accounts,
             LoginTicketService tickets,
             LoginSessionRegistry sessionRegistry,
+            List<PasskeySigner.Blocklist> blocklists,
             Clock clock) {
-        return new PasskeyService(engine.logins(), accounts, tickets, sessionRegistry, clock);
+        return new PasskeyService(engine.logins(), accounts, tickets, sessionRegistry, blocklists, clock);
     }
 
     @Bean

@@ -32,6 +32,7 @@ public final class PasskeyService implements PasskeySigner {
     private final AccountStore accounts;
     private final LoginTicketService tickets;
     private final LoginSessionRegistry sessions;
+    private final List<Blocklist> blocklists;
     private final Clock clock;
 
     /** Created lazily, so that the console starts faster. */
@@ -55,11 +56,13 @@ public final class PasskeyService implements PasskeySigner {
             AccountStore accounts,
             LoginTicketService tickets,
             LoginSessionRegistry sessions,
+            List<Blocklist> blocklists,
             Clock clock) {
         this.logins = logins;
         this.accounts = accounts;
         this.tickets = tickets;
         this.sessions = sessions;
+        this.blocklists = blocklists;
         this.clock = clock;
     }
 
@@ -116,8 +119,10 @@ public final class PasskeyService implements PasskeySigner {
         return assertion
                 .flatMap(one -> logins.findPasskey(Sha256.base64Url(one.id())))
                 .flatMap(passkey -> accounts.findLocal(passkey.person())
-                        .map(owner ->
-                                new Attempt(Optional.of(owner), verify(challenge, assertion.get(), passkey, owner))))
+                        .map(owner -> new Attempt(
+                                Optional.of(owner),
+                                verify(challenge, assertion.get(), passkey, owner)
+                                        .filter(_ -> !isBlocked(passkey)))))
                 .orElse(Attempt.UNKNOWN);
     }
 
@@ -164,7 +169,7 @@ public final class PasskeyService implements PasskeySigner {
     /** A passkey verifies its user, so each valid signature is also a second factor. */
     private Signature accept(Passkey passkey, WebAuthnVerifier.Assertion assertion) {
         CurrentUser.find()
-                .filter(user -> user.account().personId().equals(passkey.person()))
+                .filter(user -> user.account().personId().equals(passkey.person()) && !isBlocked(passkey))
                 .ifPresent(user -> user.confirmSecondFactor(clock.instant()));
         return new Signature(
                 verifier.obtain().publicKey(parseCredential(passkey).made()),
@@ -211,6 +216,11 @@ public final class PasskeyService implements PasskeySigner {
     /** Returns whether the passkey is still valid for the account. */
     boolean isValid(Passkey passkey, UserAccount account) {
         return tickets.matchesStamp(account, parseCredential(passkey).basis());
+    }
+
+    private boolean isBlocked(Passkey passkey) {
+        byte[] publicKey = verifier.obtain().publicKey(parseCredential(passkey).made());
+        return blocklists.stream().anyMatch(list -> list.contains(publicKey));
     }
 
     private boolean isUnexpired(PasskeyChallenge challenge) {

@@ -19,6 +19,13 @@ public interface PasskeySigner {
     /** @param value the challenge in base64url, which must differ from any random one for signing in */
     SigningRequest requestSignature(UserAccount account, HttpServletRequest request, String value);
 
+    /** A feature's bean that knows keys which were lost or are unsafe. They neither sign in nor prove a second factor. */
+    interface Blocklist {
+
+        /** @param publicKey a DER SubjectPublicKeyInfo */
+        boolean contains(byte[] publicKey);
+    }
+
     /**
      * A request for one of an account's passkeys to sign a challenge.
      *

@@ -12,9 +12,11 @@ import org.chancery.console.shell.ConsoleModule;
 import org.chancery.console.shell.NavigationItem;
 import org.chancery.console.web.OpenEndpoints;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.node.Engine;
 import org.chancery.features.attestations.CredentialService;
 import org.chancery.features.attestations.PresentationService;
 import org.chancery.features.attestations.SignatureService;
+import org.chancery.ledger.Sha256;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -37,6 +39,11 @@ record AttestationsConsoleModule(AttestationScreenContext context, PasskeySigner
     @Bean
     static OpenEndpoints dossierCheckEndpoint() {
         return new OpenEndpoints(List.of("/" + DossierCheckController.RESULT), true);
+    }
+
+    @Bean
+    static PasskeySigner.Blocklist blockedKeys(Engine engine) {
+        return publicKey -> engine.service(SignatureService.class).isKeyBlocked(Sha256.base64Url(publicKey));
     }
 
     @Override

@@ -102,6 +102,13 @@ record DefaultSignatureService(AttestationContext context) implements SignatureS
     }
 
     @Override
+    public boolean isKeyBlocked(String keyId) {
+        return !new TrustRegisters(context.module().shard())
+                .findKey(keyId)
+                .allows(context.module().clock().instant());
+    }
+
+    @Override
     public Optional<String> findSigningTask(Actor actor, String caseNumber, String document) {
         UserTaskService tasks = context.module().services().direct().service(UserTaskService.class);
         return tasks.inbox(actor, caseNumber).stream()
