@@ -101,6 +101,7 @@ public final class DemoAccounts {
             clerk("identity2", "甄实", "Zhen Shi", "identity"),
             clerk("civil", "温婉", "Wen Wan", "civil"),
             clerk("approval", "孔捷", "Kong Jie", "approval"),
+            clerk("approval2", "严谨", "Yan Jin", "approval"),
             clerk("secretary", "文静", "Wen Jing", "consortium"),
             new DemoUser("nodes", "程远", "Cheng Yuan", "consortium", Role.CLERK, Set.of("consortium-ops")),
             delegate("delegate", "江涛", "Jiang Tao", "office"),
