@@ -126,7 +126,7 @@ class CompanyMandateIT {
 
         Page agent = phone("buyer", language, "apply/form/" + REVIEW);
         assertThat(agent.locator(".notice-title")).containsText(NAME);
-        agent.getByLabel(PROJECT).check();
+        agent.getByLabel("传感器封装线").check();
         agent.locator("textarea[id$='-report']").fill("Robots");
         agent.locator("input[type=file]")
                 .all()

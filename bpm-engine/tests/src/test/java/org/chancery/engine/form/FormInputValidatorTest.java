@@ -167,6 +167,24 @@ class FormInputValidatorTest {
     }
 
     @Test
+    void longTextContinuesInTheNextFieldsAndLosesNothing() throws Exception {
+        FormSchema form = FormSchema.parse("""
+                {"id": "policy", "components": [{"type": "textarea", "key": "text"},
+                  {"type": "textarea", "key": "text2"}, {"type": "textarea", "key": "text3"}]}""");
+        String first = "a".repeat(3000);
+        String second = "b".repeat(3000);
+        String third = "c".repeat(3000);
+
+        assertThat(input.validate(form, Map.of("text", first + "\n" + second, "text2", third)))
+                .isEqualTo(Map.of("text", first, "text2", second, "text3", third));
+        assertThat(input.validate(form, Map.of("text", "a".repeat(3999) + "𠮷")))
+                .isEqualTo(Map.of("text", "a".repeat(3999), "text2", "𠮷"));
+        assertThat(problems(form, Map.of("text", "a".repeat(12_001))))
+                .extracting(Problem::code)
+                .containsExactly("field.too-long");
+    }
+
+    @Test
     void maximumFollowsEarlierAnswersHoweverTheyAreTyped() throws Exception {
         String schema = """
                 {"id": "claim", "components": [

@@ -128,7 +128,8 @@ final class BacktestInterpreter {
                 .inputs()
                 .forEach((name, expression) -> token.variables.setLocal(compute(
                         token,
-                        () -> new Assigned(name, evaluator.evaluate(expression, token.variables, node.id()), false))));
+                        () -> stepResults.resolveInput(
+                                token, name, evaluator.evaluate(expression, token.variables, node.id())))));
         for (ProcessNode boundary : plan.boundaries(node)) {
             waitStates.awaitEvent(
                     boundary,

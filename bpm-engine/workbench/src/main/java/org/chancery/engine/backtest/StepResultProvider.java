@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.chancery.engine.api.sla.SlaPolicy;
 import org.chancery.engine.api.workbench.BacktestService.Assumption;
@@ -200,8 +201,21 @@ final class StepResultProvider {
         return recorded.orElse(new Assigned(name, value, false));
     }
 
-    private Optional<Assigned> findRecordedOutput(BacktestToken token, String name) {
-        ModelExpression mapping = result.plan.detail(token.node).outputs().get(name);
+    /** Notes whether an input mapping on personal data has the value that it had, which no record shows. */
+    Assigned resolveInput(BacktestToken token, String name, Object value) {
+        if (value == ReplayedVariables.UNKNOWN
+                && findUnchangedRun(token, name, ElementDetails::inputs).isPresent()) {
+            unchangedPersonal.add(name);
+        } else {
+            unchangedPersonal.remove(name);
+        }
+        return new Assigned(name, value, false);
+    }
+
+    /** Returns the step's recorded run if this mapping, and the personal data that it reads, are as they were then. */
+    private Optional<RecordedCase.Activity> findUnchangedRun(
+            BacktestToken token, String name, Function<ElementDetails, Map<String, ModelExpression>> mappings) {
+        ModelExpression mapping = mappings.apply(result.plan.detail(token.node)).get(name);
         Set<String> words = Set.copyOf(List.of(mapping.text().split("[^\\p{L}\\p{N}_]+")));
         List<String> unknown = words.stream()
                 .filter(word -> token.variables.read(word) == ReplayedVariables.UNKNOWN)
@@ -209,7 +223,7 @@ final class StepResultProvider {
         Optional<RecordedCase.Activity> activity = findRecorded(token.node, token.occurrence)
                 .filter(_ -> !unknown.isEmpty() && unchangedPersonal.containsAll(unknown))
                 .filter(_ -> mapping.equals(
-                        originalModel.detail(token.node).outputs().get(name)));
+                        mappings.apply(originalModel.detail(token.node)).get(name)));
         if (activity.isPresent()) { // like a handler's, its result may no longer apply if its other inputs differ
             Map<String, Assigned> inputs = token.variables.visible();
             inputs.keySet().retainAll(words);
@@ -217,7 +231,11 @@ final class StepResultProvider {
                     .computeIfAbsent(token.node.id(), id -> new ArrayList<>())
                     .add(inputs);
         }
-        return activity.stream()
+        return activity;
+    }
+
+    private Optional<Assigned> findRecordedOutput(BacktestToken token, String name) {
+        return findUnchangedRun(token, name, ElementDetails::outputs).stream()
                 .flatMap(found -> found.effects.reversed().stream())
                 .flatMap(effect ->
                         effect instanceof Assigned set && set.name().equals(name) ? Stream.of(set) : Stream.empty())

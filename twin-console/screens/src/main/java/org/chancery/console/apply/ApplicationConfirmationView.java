@@ -96,6 +96,11 @@ public class ApplicationConfirmationView extends AbstractConsoleView implements 
             add(actions, documentPanels.missingDocumentsPanel(number));
             actions.show(engine.cases().nextActions(user, number));
         }
+        if (summary.ended().isPresent() && !atCounter) {
+            add(paragraph("lead", t("applied.ended")));
+            add(Widgets.styled(new RouterLink(t("applied.outcome"), CaseView.class, number), "action", "primary"));
+            return;
+        }
         add(new H2(t(atCounter ? "counter.tell" : "applied.next")));
         summary.promised()
                 .ifPresent(promised -> add(paragraph("lead", t("applied.by", time.longDate(promised, getLocale())))));

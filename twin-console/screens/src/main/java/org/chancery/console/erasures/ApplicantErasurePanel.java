@@ -2,7 +2,7 @@ package org.chancery.console.erasures;
 
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.H2;
-import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
@@ -52,12 +52,13 @@ public class ApplicantErasurePanel extends Section {
         requests.forEach(one -> body.add(formatter.details(one, getLocale())));
         String subject = subjectId(actor);
         if (requests.stream().noneMatch(one -> one.person().equals(subject))) {
-            NativeButton requestButton =
-                    new ActionButton(getTranslation("erasure.own.ask"), this::requestErasure).plain();
+            NativeDetails confirmation = new NativeDetails(
+                    getTranslation("erasure.own.ask"),
+                    new ActionButton(getTranslation("erasure.own.sure"), this::requestErasure));
             body.add(
                     new Paragraph(getTranslation(
                             subject.equals(actor.personId()) ? "erasure.own.text" : "erasure.own.party")),
-                    requestButton);
+                    confirmation);
         }
     }
 

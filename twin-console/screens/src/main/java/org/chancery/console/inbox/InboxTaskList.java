@@ -18,10 +18,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.chancery.console.account.CurrentUser;
+import org.chancery.console.cases.CaseView;
 import org.chancery.console.shell.ActionButton;
+import org.chancery.console.shell.CaseWording;
 import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.task.BulkTaskOperation;
 import org.chancery.engine.api.task.InboxService;
 import org.chancery.engine.api.task.InboxService.Column;
@@ -43,6 +46,9 @@ class InboxTaskList extends Div {
         void onSelectionChange(TaskSelection selection);
 
         void onReload();
+
+        /** Returns the open cases in which the user has something to do, such as those of a company that they represent. */
+        List<CaseService.Summary> findWaitingCases();
 
         void onBulkAction(BulkTaskOperation.Action action);
     }
@@ -107,12 +113,31 @@ class InboxTaskList extends Div {
         pages.clear();
         page.rows().forEach(row -> rows.add(createRow(row, columns)));
         body.removeAll();
-        body.add(rows.isEmpty() ? emptyState() : items(), pager(page.total()));
+        List<ListItem> otherCases = staff ? List.of() : linkOtherCases(page);
+        if (!rows.isEmpty() || otherCases.isEmpty()) {
+            body.add(rows.isEmpty() ? emptyState() : items(), pager(page.total()));
+        }
+        if (!otherCases.isEmpty()) {
+            body.add(
+                    new Paragraph(formatter.t("inbox.asked.cases")),
+                    new UnorderedList(otherCases.toArray(ListItem[]::new)));
+        }
         count.setText(rows.isEmpty() ? "" : formatter.t("inbox.count", offset + 1, offset + rows.size(), page.total()));
         bar.setVisible(staff && !rows.isEmpty());
         reloadButton.setVisible(false);
         updateLocation(location);
         return location;
+    }
+
+    private List<ListItem> linkOtherCases(Page page) {
+        return listener.findWaitingCases().stream()
+                .filter(waiting -> page.rows().stream()
+                        .noneMatch(row -> row.task().caseNumber().equals(waiting.number())))
+                .map(waiting -> new ListItem(new RouterLink(
+                        CaseWording.current().title(waiting, getLocale()) + " (" + waiting.number() + ")",
+                        CaseView.class,
+                        waiting.number())))
+                .toList();
     }
 
     private InboxTaskRow createRow(Row row, List<Column> columns) {

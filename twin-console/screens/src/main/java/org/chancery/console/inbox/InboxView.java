@@ -34,6 +34,7 @@ import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor.Role;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.account.OrganisationService;
+import org.chancery.engine.api.cases.CaseService;
 import org.chancery.engine.api.node.Engine;
 import org.chancery.engine.api.node.ShardRegistry;
 import org.chancery.engine.api.task.BulkTaskOperation;
@@ -263,6 +264,16 @@ public class InboxView extends AbstractConsoleView implements BeforeEnterObserve
         @Override
         public void onSelectionChange(TaskSelection selection) {
             replaceLocation(location.withSelection(selection));
+        }
+
+        @Override
+        public List<CaseService.Summary> findWaitingCases() {
+            return engine.cases().list(CurrentUser.actor(), "", 0, CaseService.MAX_RESULTS).stream()
+                    .filter(summary -> summary.ended().isEmpty())
+                    .filter(summary -> !engine.cases()
+                            .nextActions(CurrentUser.actor(), summary.number())
+                            .isEmpty())
+                    .toList();
         }
 
         @Override

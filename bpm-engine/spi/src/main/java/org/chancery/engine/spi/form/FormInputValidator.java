@@ -151,7 +151,11 @@ public final class FormInputValidator {
             FormSchema form, Map<String, ?> entered, Map<String, ?> stored, List<Problem> excused) {
         List<Problem> problems = new ArrayList<>();
         Map<String, Object> values = validateFields(
-                form.fields(), entered, new ShownValues(new HashMap<>(stored), new AtomicLong()), "", problems);
+                form.fields(),
+                LongTextSplitter.split(form, entered),
+                new ShownValues(new HashMap<>(stored), new AtomicLong()),
+                "",
+                problems);
         problems.removeAll(excused);
         findWrongTotal(form, values, problems).ifPresent(problems::add);
         if (!problems.isEmpty()) {

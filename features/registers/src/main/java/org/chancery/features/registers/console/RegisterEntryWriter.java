@@ -76,6 +76,9 @@ final class RegisterEntryWriter extends RegisterPageWriter {
         boolean past = !page.parameter("on").isEmpty() || !page.parameter("by").isEmpty();
         String absent = declaration.personal() ? "registers.personal.absent" : "registers.absent";
         page.back(url(""), formatter.title()).heading(declaration.personal() ? t("registers.personal.entry") : key);
+        if (declaration.notice().isPresent() && !newest.isEmpty()) {
+            page.add(paragraph(noticeLink(withQuery("/notice", "key", key), "public-notices.read")));
+        }
         if (registers.isHeld(reader, name, key)) {
             page.add(notice(MessageBanner.Kind.NOTE, t("registers.held"), t("registers.held.text")));
         }

@@ -15,6 +15,7 @@ import org.chancery.engine.api.Actor;
 import org.chancery.features.registers.RegisterDeclaration;
 import org.chancery.features.registers.RegisterService;
 import org.chancery.features.registers.RegisterService.Register;
+import org.jsoup.nodes.Element;
 
 /**
  * Writes a page of one register as plain HTML, which both the portal and the console show. Its whole state is in the
@@ -85,6 +86,14 @@ abstract class RegisterPageWriter {
     /** @param path empty, or starting with a slash */
     final String url(String path, Object... parameters) {
         return withQuery(root(reader) + "/" + declaration.name() + path, parameters);
+    }
+
+    /** Returns a button that leads to the register's public notices, which are easier to read than its entries. */
+    final Element noticeLink(String path, String textKey) {
+        return anchor(NoticeController.ROOT + "/" + declaration.name() + path, t(textKey))
+                .addClass("action")
+                .addClass("primary")
+                .attr("router-ignore", true);
     }
 
     final String t(String key, Object... arguments) {

@@ -40,8 +40,7 @@ final class RegisterSearchWriter extends RegisterPageWriter {
             page.add(paragraph(anchor(url("/loads"), t("registers.loads.title"))));
         }
         if (declaration.notice().isPresent()) {
-            page.add(paragraph(anchor(NoticeController.ROOT + "/" + declaration.name(), t("public-notices.full-text"))
-                    .attr("router-ignore", true)));
+            page.add(paragraph(noticeLink("", "public-notices.full-text")));
         }
         if (declaration.personal()) {
             return;
