@@ -95,7 +95,7 @@ final class DecisionInputSpace {
             return new Input(first, columns, Optional.empty());
         }
         boolean integral = columns.stream().map(table.inputs()::get).anyMatch(DmnColumn::isIntegral);
-        InputAxis axis = new InputAxis(kinds.isEmpty() ? FeelConstant.Kind.STRING : kinds.getFirst(), integral, cells);
+        InputAxis axis = new InputAxis(kinds.isEmpty() ? first.defaultKind() : kinds.getFirst(), integral, cells);
         return new Input(first, columns, Optional.of(axis));
     }
 

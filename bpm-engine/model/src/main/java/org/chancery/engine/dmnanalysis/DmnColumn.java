@@ -50,9 +50,17 @@ record DmnColumn(String label, String expression, String type, String allowed) {
                     case "number", "integer", "long", "double" -> FeelConstant.Kind.NUMBER;
                     case "string" -> FeelConstant.Kind.STRING;
                     case "boolean" -> FeelConstant.Kind.BOOLEAN;
-
                     default -> null;
                 });
+    }
+
+    /** Returns the kind of an example for a column in which neither the type nor a constant gives one. */
+    FeelConstant.Kind defaultKind() {
+        return switch (type) {
+            case "date" -> FeelConstant.Kind.DATE;
+            case "datetime", "date and time" -> FeelConstant.Kind.MOMENT;
+            default -> FeelConstant.Kind.STRING;
+        };
     }
 
     boolean isIntegral() {

@@ -76,6 +76,14 @@ class DecisionTableCheckerPropertyTest {
         assertThat(DecisionTableBuilder.check(file).errors()).isEmpty();
     }
 
+    @Test
+    void exampleForADateColumnWithoutConstantsIsADate() {
+        String file = DecisionTableBuilder.table("UNIQUE", "v;date | result", List.of("-|0", "-|1"));
+        assertThat(DecisionTableBuilder.check(file).errors())
+                .extracting(finding -> finding.details().get("example"))
+                .containsExactly("v = date(\"1970-01-01\")");
+    }
+
     private static List<Integer> evaluate(DmnDecision decision, Map<String, Object> input) {
         return decision.evaluate(new FeelEnvironment(input::get, ZoneOffset.UTC, units -> {})).rows().stream()
                 .map(row -> ((Number) row.get("result")).intValue())
