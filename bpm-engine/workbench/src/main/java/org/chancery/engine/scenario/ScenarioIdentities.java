@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.api.Actor;
 import org.chancery.engine.api.account.AccountService;
 import org.chancery.engine.api.account.IdentityBindingService;
+import org.chancery.engine.api.account.MandateService;
 import org.chancery.engine.api.account.Principal;
 import org.chancery.engine.api.account.UserAccount;
 import org.chancery.engine.api.model.ApplicantRule;
@@ -80,9 +81,14 @@ final class ScenarioIdentities {
                 .findFirst();
     }
 
-    /** Returns whether someone can sign in as the applicant. */
-    boolean isRealUser() {
-        return findRealUser(accounts().findByPersonId(applicant().personId())).isPresent();
+    /** Returns whether someone can sign in as the applicant, and act for this company. */
+    boolean isRealUserWhoActsFor(Actor company) {
+        String user = applicant().personId();
+        return findRealUser(accounts().findByPersonId(user)).isPresent()
+                && environment
+                        .service(MandateService.class)
+                        .findPrincipal(user, company.personId())
+                        .isPresent();
     }
 
     void verifyApplicant(String identifier) {
