@@ -1,5 +1,6 @@
 package org.chancery.engine.spi.scenario;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,6 +103,9 @@ public final class ScenarioValueCodec {
             Object value = values.get(field.key());
             if (field.kind() == FormField.Kind.BOOLEAN && inferType(value) instanceof Boolean ticked) {
                 sent.put(field.key(), ticked);
+            } else if (field.kind() == FormField.Kind.NUMBER && inferType(value) instanceof Number) {
+                // As the browser sends it, so that a hide condition can compare it.
+                sent.put(field.key(), value instanceof String text ? new BigDecimal(text) : inferType(value));
             } else if (field.kind() == FormField.Kind.LIST && value instanceof List<?> rows) {
                 sent.put(
                         field.key(),
