@@ -163,7 +163,7 @@ class ClusterIT {
         assertThat(founder.locator(".who-name")).hasText("陈思远");
         assertThat(founder.locator("input[id*=c-companyName]")).hasValue("乌鲁木齐云杉软件有限公司");
         assertThat(founder.locator("input[id*=c-shareholderName]")).hasValue("陈思远");
-        assertThat(founder.locator("input[id*=c-address]")).hasValue(UNFINISHED);
+        assertThat(founder.locator("input[id$=c-address]")).hasValue(UNFINISHED);
     }
 
     /** Also asserts that no error was shown and that no input remains in browser storage. */

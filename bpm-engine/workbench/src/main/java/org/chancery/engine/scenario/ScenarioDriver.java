@@ -154,7 +154,8 @@ public final class ScenarioDriver {
         boolean verifiesCompany =
                 verifies && Principal.findCompanyCode(applicant.personId()).isPresent();
         String key = UUID.randomUUID().toString();
-        if (verifiesCompany && identities.isRealUserWhoActsFor(applicant)) { // the company cannot be given that user's number
+        if (verifiesCompany
+                && identities.isRealUserWhoActsFor(applicant)) { // the company cannot be given that user's number
             addCase(environment
                     .cases()
                     .startForPrincipal(identities.applicant(), applicant.personId(), service, sent, key));
