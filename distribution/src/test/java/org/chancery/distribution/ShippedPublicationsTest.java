@@ -51,11 +51,13 @@ class ShippedPublicationsTest {
                     .extracting(Finding::details)
                     .containsExactlyInAnyOrder(
                             Map.of("name", "policies", "fields", "fileHash"),
+                            Map.of("name", "policy-consultations", "fields", "fileHash"),
                             Map.of("name", "tenders", "fields", "documentsHash"));
             assertThat(describe(publications, "disclosure.declared"))
                     .containsExactlyInAnyOrder(
                             "public-tender.bpmn: bidCount from tender-tallies",
                             "public-tender.bpmn: pendingBids from tender-tallies",
+                            "public-tender.bpmn: unevenPanel from tender-tallies",
                             "public-tender.bpmn: leadingBid from tender-tallies",
                             "public-tender.bpmn: leadingBidder from tender-tallies",
                             "public-tender.bpmn: leadingPrice from tender-tallies",

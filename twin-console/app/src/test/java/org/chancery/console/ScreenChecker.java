@@ -36,6 +36,7 @@ public final class ScreenChecker {
             RegistrationCaseFixture.COMPANY,
             "深圳示例精密制造有限公司",
             "何雨桐",
+            "乌鲁木齐市天山区", // the district as the licence prints it
             "示范路8号",
             "示范路70号",
             "示范路90号",

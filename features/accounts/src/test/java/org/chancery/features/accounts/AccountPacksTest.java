@@ -108,7 +108,9 @@ class AccountPacksTest {
         assertThat(signatures.get(buyer, sale, 1).text())
                 .contains("马示例", "刘示例", "650102001001GB00002W00000000", "1,280,000.00 (壹佰贰拾捌万元整)")
                 .doesNotContain(SELLER_ID, SELLER_ACCOUNT, BUYER_ID);
-        assertThat(signatures.list(coOwner, sale)).isEmpty();
+        assertThat(signatures.get(coOwner, sale, 1).text())
+                .isEqualTo(signatures.get(buyer, sale, 1).text())
+                .doesNotContain(BUYER_ACCOUNT, CO_OWNER_ID);
 
         IssuedDocumentService documents = NODE.service(IssuedDocumentService.class);
         String code = documents.list(buyer, sale).getFirst().code();
