@@ -180,7 +180,8 @@ class CaseAndTaskPagesIT {
         assertThat(applicant.locator(".task-summary"))
                 .containsText(language.equals("en") ? "Art 16 item (3), Art 19 (2)" : "第十六条第（三）项、第十九条第二款");
         FormJsPage correction = new FormJsPage(applicant).text("address", "示范路88号");
-        assertThat(applicant.locator(".task-work .fjs-form-field-checkbox")).hasCount(0);
+        assertThat(applicant.locator(".task-work .fjs-form-field-checkbox input"))
+                .hasId(Pattern.compile("c-addressIsNew$")); // a question; the results of checks are not in the form
         screens.check(applicant, "task-correction", language);
         correction.submitUntil(applicant.locator(".notice-done"));
         applicant.context().close();

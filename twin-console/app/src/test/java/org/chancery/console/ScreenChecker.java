@@ -46,6 +46,7 @@ public final class ScreenChecker {
             "示范路999号",
             "示范社区口袋公园",
             "是否同意将示范路旧车棚改建为口袋公园？ Should the old bicycle shed become a park?",
+            "演练，结果无效 / Rehearsal, not binding",
             "不同意 / No",
             "同意 / Yes",
             "古渡区 / Old Ferry",

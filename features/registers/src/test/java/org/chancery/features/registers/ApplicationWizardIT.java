@@ -444,7 +444,8 @@ class ApplicationWizardIT {
     }
 
     private static Locator field(Page page, String key) {
-        return page.locator("input[id*=c-" + key + "]");
+        return page.locator(
+                "input:is([id$=c-%s], [id*=c-%<s_], [id*=c-%<s-])".formatted(key)); // rows and options add a suffix
     }
 
     private static void change(Page page, int step) {

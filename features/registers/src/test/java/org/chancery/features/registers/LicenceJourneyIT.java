@@ -157,7 +157,7 @@ class LicenceJourneyIT {
         }
 
         User type(String key, String text) {
-            activate(page.locator("input[id*=c-" + key + "]"), "End");
+            activate(page.locator("input:not([type=checkbox])[id*=c-" + key + "]"), "End");
             page.keyboard().insertText(text);
             return this;
         }
