@@ -37,14 +37,16 @@ final class StandardActionsRule implements ModelRule.ElementRule {
     }
 
     static Set<StandardAction> parse(Element step) {
+        if (!isStaffTask(step)) {
+            return Set.of();
+        }
         Optional<String> allowed = Stream.iterate(
                         step, Objects::nonNull, at -> at.getParentNode() instanceof Element parent ? parent : null)
                 .flatMap(at -> BpmnDom.property(at, PROPERTY).stream())
                 .findFirst();
         return Stream.of(StandardAction.values())
-                .filter(action -> isStaffTask(step)
-                        && allowed.map(names -> BpmnDom.parseNames(names).contains(action.propertyValue()))
-                                .orElse(true))
+                .filter(action -> allowed.map(names -> BpmnDom.parseNames(names).contains(action.propertyValue()))
+                        .orElse(true))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
