@@ -57,7 +57,6 @@ class ShippedPublicationsTest {
                     .containsExactlyInAnyOrder(
                             "public-tender.bpmn: bidCount from tender-tallies",
                             "public-tender.bpmn: pendingBids from tender-tallies",
-                            "public-tender.bpmn: unevenPanel from tender-tallies",
                             "public-tender.bpmn: leadingBid from tender-tallies",
                             "public-tender.bpmn: leadingBidder from tender-tallies",
                             "public-tender.bpmn: leadingPrice from tender-tallies",
