@@ -41,6 +41,7 @@ import org.chancery.engine.spi.disclosure.DisclosureGate;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.form.LongTextSplitter;
 import org.chancery.engine.spi.privacy.CaseKeyProvider;
 import org.chancery.engine.spi.privacy.PersonalValue;
 import org.chancery.engine.spi.sql.TransactionRunner;
@@ -147,7 +148,7 @@ public final class DefaultUserTaskService implements UserTaskService {
             return new Detail(
                     anonymity.forColleague(actor, UserTaskQuery.toTask(task, assignment, file)),
                     models.form(task.getProcessDefinitionId(), key),
-                    values,
+                    LongTextSplitter.join(form, values),
                     file.filter(_ -> !assignment.groups().isEmpty())
                             .map(found -> annotator.annotate(connection, task, form, found, values))
                             .orElse(List.of()));

@@ -22,6 +22,7 @@ import org.chancery.engine.api.value.CaseValues;
 import org.chancery.engine.spi.form.FormField;
 import org.chancery.engine.spi.form.FormInputValidator;
 import org.chancery.engine.spi.form.FormSchema;
+import org.chancery.engine.spi.form.LongTextSplitter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +183,17 @@ class FormInputValidatorTest {
         assertThat(problems(form, Map.of("text", "a".repeat(12_001))))
                 .extracting(Problem::code)
                 .containsExactly("field.too-long");
+    }
+
+    @Test
+    void continuedTextIsEditedAsOneButAnotherQuestionIsNot() throws Exception {
+        FormSchema form = FormSchema.parse("""
+                {"id": "policy", "components": [{"type": "textarea", "key": "text"},
+                  {"type": "textarea", "key": "text2", "conditional": {"hide": "=text2 = \\"\\""}},
+                  {"type": "textfield", "key": "line"}, {"type": "textfield", "key": "line2"}]}""");
+
+        assertThat(LongTextSplitter.join(form, Map.of("text", "a", "text2", "b", "line", "c", "line2", "d")))
+                .isEqualTo(Map.of("text", "a\nb", "line", "c", "line2", "d"));
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Moves the end of a text that is too long for its field {@code text} into the fields {@code text2} to {@code text9}. */
-final class LongTextSplitter {
+public final class LongTextSplitter {
 
     private static final int LAST_PART = 9;
 
@@ -29,6 +29,28 @@ final class LongTextSplitter {
             }
         }
         return values;
+    }
+
+    /** Reverses {@link #split}, so that a user who replaces a text leaves none of its old parts. Returns a copy. */
+    public static Map<String, Object> join(FormSchema form, Map<String, Object> stored) {
+        Map<String, Object> values = new LinkedHashMap<>(stored);
+        for (FormField field : form.fields()) {
+            for (int part = 2; part <= LAST_PART && isWritableText(form, field.key() + part); part++) {
+                if (values.get(field.key()) instanceof String text
+                        && values.get(field.key() + part) instanceof String later
+                        && isShownOnlyIfFilled(form, field.key() + part)) {
+                    values.put(field.key(), text + "\n" + later);
+                    values.remove(field.key() + part);
+                }
+            }
+        }
+        return values;
+    }
+
+    /** Tells a continuation from a question of its own, such as {@code address2}. */
+    private static boolean isShownOnlyIfFilled(FormSchema form, String key) {
+        return form.field(key).orElseThrow().limits().hiddenIf().stream()
+                .anyMatch(condition -> condition.variableNames().contains(key));
     }
 
     private static boolean isWritableText(FormSchema form, String key) {
