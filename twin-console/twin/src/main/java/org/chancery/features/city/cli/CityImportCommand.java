@@ -1,14 +1,17 @@
 package org.chancery.features.city.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.console.shell.MessageBundles;
+import org.chancery.features.city.console.importer.SkippedObjectsCsv;
 import org.chancery.features.city.importer.CityFile;
 import org.chancery.features.city.importer.CityImportException;
 import org.chancery.features.city.importer.CityImporter;
@@ -53,10 +56,14 @@ final class CityImportCommand implements Callable<Integer> {
     @Option(names = "--skip-invalid", description = "Import the valid rows even if others have errors.")
     private boolean skipInvalid;
 
+    @Option(names = "--skipped", paramLabel = "CSV", description = "List every skipped object in this file.")
+    private Optional<Path> skipped = Optional.empty();
+
     @Mixin
     private final NodeApiClient client;
 
     private final CliTerminal terminal;
+    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.features.city.messages"));
 
     CityImportCommand(CliTerminal terminal) {
         this.terminal = terminal;
@@ -65,10 +72,15 @@ final class CityImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        CityImporter importer = check();
+        CityFile file = CityFile.of(path.toRealPath(LinkOption.NOFOLLOW_LINKS), crs, type);
+        if (skipped.filter(Files::exists).isPresent() && Files.isSameFile(skipped.get(), path)) {
+            throw new CommandFailedException(text("city.import.cli.same-file"));
+        }
+        CityImporter importer = check(file);
         ImportReport report = importer.report();
         printSummary(report);
-        printProblems(report.problems());
+        printProblems(file, report.problems());
+        writeSkipped(report);
         boolean acceptable =
                 report.problems().isEmpty() || skipInvalid && !report.counts().isEmpty();
         if (preview || !acceptable) {
@@ -83,15 +95,16 @@ final class CityImportCommand implements Callable<Integer> {
         }
         List<ImportReport.RowProblem> late = new ArrayList<>(result.problems()); // the city changed after the check
         late.removeAll(Set.copyOf(report.problems()));
-        printProblems(late);
+        printProblems(file, late);
+        writeSkipped(result);
         print("city.import.done", result.changes());
         return late.isEmpty() ? ExitCodes.OK : ExitCodes.NEGATIVE;
     }
 
-    private CityImporter check() throws IOException {
+    private CityImporter check(CityFile file) {
         try {
             return CityImporter.preview(
-                    CityFile.of(path.toRealPath(LinkOption.NOFOLLOW_LINKS), crs, type),
+                    file,
                     this::post,
                     progress("city.import.checking"));
         } catch (CityImportException e) {
@@ -134,16 +147,28 @@ final class CityImportCommand implements Callable<Integer> {
         }
     }
 
-    private void printProblems(List<ImportReport.RowProblem> problems) {
-        problems.stream()
-                .limit(MAX_LISTED_PROBLEMS)
-                .forEach(problem -> terminal.out()
-                        .println(path.getFileName() + ":" + problem.row() + ": "
-                                + text(
-                                        problem.cause().messageKey(),
-                                        problem.cause().detail())));
+    private void printProblems(CityFile file, List<ImportReport.RowProblem> problems) {
+        problems.stream().limit(MAX_LISTED_PROBLEMS).forEach(problem -> terminal.out().println(describe(file, problem)));
         if (!problems.isEmpty()) {
             print("city.import.problems", problems.size());
+        }
+        if (problems.size() > MAX_LISTED_PROBLEMS && skipped.isEmpty()) {
+            print("city.import.cli.more", MAX_LISTED_PROBLEMS);
+        }
+    }
+
+    private String describe(CityFile file, ImportReport.RowProblem problem) {
+        String place = file.isGeoJson()
+                ? text("city.import.cli.feature", file.name(), problem.row())
+                : file.name() + ":" + problem.row();
+        String object = (problem.source().id() + " " + problem.source().name()).strip();
+        return place + ": " + text(problem.cause().messageKey(), problem.cause().detail())
+                + (object.isEmpty() ? "" : " [" + object + "]");
+    }
+
+    private void writeSkipped(ImportReport report) throws IOException {
+        if (skipped.isPresent()) {
+            Files.write(skipped.get(), SkippedObjectsCsv.toBytes(report.problems(), texts, terminal.locale()));
         }
     }
 
@@ -152,7 +177,6 @@ final class CityImportCommand implements Callable<Integer> {
     }
 
     private String text(String key, Object... values) {
-        return new MessageBundles(List.of("org.chancery.features.city.messages"))
-                .getTranslation(key, terminal.locale(), values);
+        return texts.getTranslation(key, terminal.locale(), values);
     }
 }

@@ -73,7 +73,7 @@ public record CityFile(String name, Content content, String crs, String defaultT
                 new SumoNetworkReader(this, rows).read();
             } else if (hasExtension("osm|xml|pbf")) {
                 new OsmReader(this, rows).read();
-            } else if (hasExtension("geojson|json")) {
+            } else if (isGeoJson()) {
                 new GeoJsonFileReader(this, rows).read();
             } else if (hasExtension("csv")) {
                 new DeviceCsvReader(this, rows).read();
@@ -87,6 +87,11 @@ public record CityFile(String name, Content content, String crs, String defaultT
                     "unreadable", Objects.toString(e.getMessage(), e.getClass().getSimpleName()));
         }
         return rows;
+    }
+
+    /** Returns whether the rows are numbered features, not lines. */
+    public boolean isGeoJson() {
+        return hasExtension("geojson|json");
     }
 
     boolean hasExtension(String pattern) {

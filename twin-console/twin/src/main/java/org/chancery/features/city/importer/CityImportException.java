@@ -10,9 +10,13 @@ public final class CityImportException extends RuntimeException {
 
     public CityImportException(String code, Object detail) {
         super(null, null, false, false);
-        String text = String.valueOf(detail).replaceAll("\\p{Cc}+", " "); // may quote the file, and reach a terminal
         this.code = code;
-        this.detail = text.substring(0, Math.min(text.length(), MAX_DETAIL_LENGTH));
+        this.detail = quote(String.valueOf(detail));
+    }
+
+    /** Shortens a text from the file and removes its control characters, because it may reach a terminal. */
+    static String quote(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_DETAIL_LENGTH)).replaceAll("\\p{Cc}+", " ");
     }
 
     public String messageKey() {

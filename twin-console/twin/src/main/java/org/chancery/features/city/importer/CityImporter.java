@@ -8,10 +8,12 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -119,9 +121,12 @@ public final class CityImporter {
             entity.location().map(Geometry::getEnvelopeInternal).ifPresent(extent::expandToInclude);
         });
         Comparator<String> numerically = Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder());
+        Set<List<Object>> listed = new HashSet<>(); // one way can give many roads, or a building and a school
         return new ImportReport(
                 counts,
                 rows.problems.stream()
+                        .filter(problem -> listed.add(
+                                List.of(problem.source(), problem.cause().getMessage())))
                         .sorted(Comparator.comparing(RowProblem::row, numerically))
                         .toList(),
                 extent);
@@ -225,6 +230,6 @@ public final class CityImporter {
 
     private void reject(Row row, String code, String detail) {
         changes.remove(row.entity().id());
-        rows.problems.add(new RowProblem(row.label(), new CityImportException(code, detail)));
+        rows.problems.add(new RowProblem(row.source(), new CityImportException(code, detail)));
     }
 }

@@ -29,6 +29,11 @@ record ColumnMapper(UnaryOperator<String> columns) {
             List.of(CityVocabulary.HEIGHT, CityVocabulary.SPEED_LIMIT, CityVocabulary.PERIOD);
     private static final List<String> FROM_REGISTERS = List.of(CityVocabulary.COMPANY, CityVocabulary.LICENCE);
 
+    RowSource toSource(long row) {
+        String name = columns.apply(CityVocabulary.NAME);
+        return new RowSource(String.valueOf(row), columns.apply("id"), name.isEmpty() ? columns.apply("name_en") : name);
+    }
+
     CityEntity toEntity(String defaultType) {
         String given = text("type")
                 .or(() -> Optional.of(defaultType).filter(type -> !type.isEmpty()))

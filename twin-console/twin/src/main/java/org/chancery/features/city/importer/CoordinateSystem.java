@@ -25,6 +25,11 @@ record CoordinateSystem(String name, UnaryOperator<Coordinate> conversion, Envel
     private static final Envelope WORLD = new Envelope(-180, 180, -90, 90);
     private static final Envelope CHINA = new Envelope(73, 136, 3, 54);
 
+    private static final Envelope WEB_MERCATOR_AREA = new Envelope(-180, 180, -85.06, 85.06);
+
+    /** In metres, at the equator. */
+    private static final double EARTH_RADIUS = 6_378_137;
+
     /** Seven decimals are about a centimetre. */
     private static final double PRECISION = 1e7;
 
@@ -44,6 +49,8 @@ record CoordinateSystem(String name, UnaryOperator<Coordinate> conversion, Envel
             // Within about a metre of WGS 84. EPSG defines no shift between them.
             case "CGCS2000", "EPSG:4490" -> new CoordinateSystem(name, same -> same, CHINA);
             case "GCJ02" -> new CoordinateSystem(name, CoordinateSystem::fromGcj02, CHINA);
+            case "EPSG:3857", "EPSG:900913" ->
+                new CoordinateSystem(name, CoordinateSystem::fromWebMercator, WEB_MERCATOR_AREA);
             default ->
                 fromEpsgCode(
                         name, key.matches("EPSG:\\d{4,5}") ? Integer.parseInt(key.substring("EPSG:".length())) : 0);
@@ -98,6 +105,12 @@ record CoordinateSystem(String name, UnaryOperator<Coordinate> conversion, Envel
                     return new Coordinate(result.x, result.y);
                 },
                 area);
+    }
+
+    /** Proj4J would turn an easting beyond the edge of the world into a valid longitude. */
+    private static Coordinate fromWebMercator(Coordinate metres) {
+        return new Coordinate(
+                Math.toDegrees(metres.x / EARTH_RADIUS), Math.toDegrees(Math.atan(Math.sinh(metres.y / EARTH_RADIUS))));
     }
 
     /** Only the forward formula is known. Each round of inverting it gains about two digits. */

@@ -32,7 +32,8 @@ record DeviceCsvReader(CityFile file, ImportRows rows) {
             CSVParser parser = FORMAT.parse(limited);
             for (CSVRecord row : parser) {
                 limited.rowLength = 0;
-                rows.add(String.valueOf(parser.getCurrentLineNumber()), () -> toEntity(row));
+                ColumnMapper columns = new ColumnMapper(name -> row.isSet(name) ? row.get(name) : "");
+                rows.add(columns.toSource(parser.getCurrentLineNumber()), () -> toEntity(row, columns));
             }
         } catch (CharacterCodingException | UncheckedIOException e) {
             if (e instanceof CharacterCodingException || e.getCause() instanceof CharacterCodingException) {
@@ -42,14 +43,13 @@ record DeviceCsvReader(CityFile file, ImportRows rows) {
         }
     }
 
-    private CityEntity toEntity(CSVRecord row) {
+    private CityEntity toEntity(CSVRecord row, ColumnMapper columns) {
         if (!row.isConsistent()) {
             throw new CityImportException("columns", row.size());
         }
         row.stream().filter(SpreadsheetText::isDamaged).findFirst().ifPresent(cell -> {
             throw new CityImportException("damaged", cell);
         });
-        ColumnMapper columns = new ColumnMapper(name -> row.isMapped(name) ? row.get(name) : "");
         CityEntity entity = columns.toEntity(file.defaultType());
         Optional<Double> x = columns.number(CityVocabulary.LONGITUDE);
         Optional<Double> y = columns.number(CityVocabulary.LATITUDE);

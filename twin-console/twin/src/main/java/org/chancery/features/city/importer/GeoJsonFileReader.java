@@ -48,7 +48,7 @@ record GeoJsonFileReader(CityFile file, ImportRows rows) {
             if (member.equals("features")) {
                 int number = parser.streamReadContext().getParent().getCurrentIndex() + 1;
                 JsonNode feature = JSON.readTree(parser);
-                rows.add(String.valueOf(number), () -> toEntity(feature));
+                rows.add(columns(feature).toSource(number), () -> toEntity(feature));
             }
         });
     }
@@ -72,13 +72,15 @@ record GeoJsonFileReader(CityFile file, ImportRows rows) {
         }
     }
 
-    private CityEntity toEntity(JsonNode feature) {
+    private static ColumnMapper columns(JsonNode feature) {
         JsonNode properties = feature.path("properties");
-        CityEntity entity = new ColumnMapper(
-                        name -> (name.equals("id") && !properties.hasNonNull(name) ? feature : properties)
-                                .path(name)
-                                .asString(""))
-                .toEntity(file.defaultType());
+        return new ColumnMapper(name -> (name.equals("id") && !properties.hasNonNull(name) ? feature : properties)
+                .path(name)
+                .asString(""));
+    }
+
+    private CityEntity toEntity(JsonNode feature) {
+        CityEntity entity = columns(feature).toEntity(file.defaultType());
         if (!feature.hasNonNull("geometry")) {
             throw new CityImportException("missing", "geometry");
         }

@@ -10,12 +10,18 @@ import org.locationtech.jts.geom.Envelope;
  * What an import would change, or has changed.
  *
  * @param counts the number of entities by type and change, without rejected ones
+ * @param problems the skipped objects, each once
  * @param extent of the accepted entities, in WGS 84
  */
 public record ImportReport(SortedMap<String, Map<Change, Long>> counts, List<RowProblem> problems, Envelope extent) {
 
-    /** @param row a line or feature number, or the id of an element in the file */
-    public record RowProblem(String row, CityImportException cause) {}
+    /** An object that is not imported, and the reason. */
+    public record RowProblem(RowSource source, CityImportException cause) {
+
+        public String row() {
+            return source.row();
+        }
+    }
 
     public long count(String type, Change change) {
         return counts.getOrDefault(type, Map.of()).getOrDefault(change, 0L);

@@ -25,8 +25,7 @@ final class ImportRows {
 
     private static final double MAX_TOLERANCE = 1e-3;
 
-    /** @param label see {@link RowProblem#row} */
-    record Row(String label, CityEntity entity) {}
+    record Row(RowSource source, CityEntity entity) {}
 
     final Map<String, Row> byId = new LinkedHashMap<>();
     final List<RowProblem> problems = new ArrayList<>();
@@ -46,21 +45,21 @@ final class ImportRows {
     }
 
     /** @param parser returns an entity with the file's coordinates, or throws {@link CityImportException} */
-    void add(String label, Supplier<CityEntity> parser) {
+    void add(RowSource source, Supplier<CityEntity> parser) {
         try {
             CityEntity entity = parser.get();
             Row row = new Row(
-                    label,
+                    source,
                     entity.location()
                             .map(this::convert)
                             .map(entity::withLocation)
                             .orElse(entity));
             Row earlier = byId.putIfAbsent(entity.id(), row);
             if (earlier != null) {
-                throw new CityImportException("duplicate", earlier.label());
+                throw new CityImportException("duplicate", earlier.source().row());
             }
         } catch (CityImportException problem) {
-            problems.add(new RowProblem(label, problem));
+            problems.add(new RowProblem(source, problem));
         }
         limits.checkPositions(positions);
         checkCount(byId.size() + problems.size());

@@ -130,7 +130,7 @@ final class OsmReader {
         if (signal || isSchool(node)) {
             dropUnusedTags(node);
             rows.add(
-                    label(node),
+                    source(node),
                     () -> describe(node, signal ? CityVocabulary.SIGNAL : CityVocabulary.SCHOOL, key(node))
                             .withLocation(ImportRows.GEOMETRIES.createPoint(position)));
         }
@@ -138,7 +138,7 @@ final class OsmReader {
 
     private void addSite(Entity element, Supplier<Geometry> outline) {
         if (isBuilding(element)) {
-            rows.add(label(element), () -> {
+            rows.add(source(element), () -> {
                 CityEntity building =
                         describe(element, CityVocabulary.BUILDING, key(element)).withLocation(outline.get());
                 return quantity(element, "height")
@@ -149,7 +149,7 @@ final class OsmReader {
         }
         if (isSchool(element)) {
             rows.add(
-                    label(element),
+                    source(element),
                     () -> describe(element, CityVocabulary.SCHOOL, key(element))
                             .withLocation(outline.get().getCentroid()));
         }
@@ -198,7 +198,7 @@ final class OsmReader {
         for (RoadSection section : sections) {
             List<RoadSection> next = byStart.getOrDefault(section.nodeIds().getLast(), List.of());
             countReferences(next.size());
-            rows.add(label(section.way()), () -> toRoad(section, next));
+            rows.add(source(section.way()), () -> toRoad(section, next));
         }
     }
 
@@ -304,6 +304,10 @@ final class OsmReader {
     /** Returns the element's path on openstreetmap.org, such as {@code way/12}. */
     private static String label(Entity element) {
         return element.getType().name().toLowerCase(Locale.ROOT) + "/" + element.getId();
+    }
+
+    private static RowSource source(Entity element) {
+        return new RowSource(label(element), key(element), findTag(element, "name").orElse(address(element)));
     }
 
     private static String key(Entity element) {

@@ -25,14 +25,14 @@ record SumoNetworkReader(CityFile file, ImportRows rows) {
         }
         Map<String, List<Coordinate>> stopLines = new LinkedHashMap<>();
         for (Edge edge : network.edges().values()) {
-            rows.add(edge.key(), () -> toRoad(edge));
+            rows.add(new RowSource(edge.key(), edge.key(), edge.name()), () -> toRoad(edge));
             edge.signal()
                     .ifPresent(signal -> stopLines
                             .computeIfAbsent(signal, none -> new ArrayList<>())
                             .add(edge.lanes().getLast().shape().getLast()));
         }
         stopLines.forEach((signal, ends) -> rows.add(
-                signal,
+                new RowSource(signal, signal, ""),
                 () -> new CityEntity(signalId(signal), CityVocabulary.SIGNAL, Map.of())
                         .withLocation(ImportRows.GEOMETRIES
                                 .createMultiPointFromCoords(ends.toArray(Coordinate[]::new))

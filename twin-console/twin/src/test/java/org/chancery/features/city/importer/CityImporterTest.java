@@ -373,6 +373,20 @@ class CityImporterTest {
     }
 
     @Test
+    void skippedObjectIsListedOnceWithItsIdAndName() {
+        String cutStreet = way(21, "highway", "primary", 2, 99).replace("</way>", "<tag k='name' v='Quay'/></way>");
+        String flat = collection("Parcel", "Polygon", "[[[13,52],[14,52],[13,52]]]")
+                .replace("\"Parcel\"", "\"Parcel\",\"id\":\"p7\",\"name\":\"Old\\u001bYard\"");
+
+        assertThat(skipped("a.osm", mainRoadWith(cutStreet)))
+                .as("both directions of a street")
+                .containsExactly(new RowSource("way/21", "osm-w21", "Quay"));
+        assertThat(skipped("a.geojson", flat)).containsExactly(new RowSource("1", "p7", "Old Yard"));
+        assertThat(skipped("a.csv", "type,id,name,period\nLamp,17,Gate lamp,0\nLamp,18\n"))
+                .containsExactly(new RowSource("2", "17", "Gate lamp"), new RowSource("3", "18", ""));
+    }
+
+    @Test
     void onlyAdministratorsImport() {
         Actor operator = new Actor("song", "city", Set.of(Actor.Role.CITY_OPERATOR), Set.of());
 
@@ -407,6 +421,12 @@ class CityImporterTest {
         CityFile file =
                 new CityFile(name, () -> new ByteArrayInputStream(content), "", "", new CityFile.Limits(1, 20_000));
         return CityImporter.preview(file, CityImporter.Endpoint.of(city.broker, actor), QUIET);
+    }
+
+    private List<RowSource> skipped(String name, String content) {
+        return preview(name, content).report().problems().stream()
+                .map(ImportReport.RowProblem::source)
+                .toList();
     }
 
     private static List<String> problems(CityImporter importer) {

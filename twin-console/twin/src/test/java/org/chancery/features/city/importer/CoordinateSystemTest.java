@@ -31,7 +31,15 @@ class CoordinateSystemTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"EPSG:3857", "urn:ogc:def:crs:EPSG::3857", "EPSG:900913"})
+    void convertsWebMercatorToTheCentimetre(String name) {
+        assertThat(CoordinateSystem.parse(name).toWgs84(new Coordinate(12567970.511, 3274212.694)))
+                .isEqualTo(new Coordinate(112.9, 28.2));
+    }
+
+    @ParameterizedTest
     @CsvSource({
+        "EPSG:3857, 12567970, 32742126",
         "WGS84, 391998, 3121095",
         "EPSG:4547, 112.9, 28.2",
         "EPSG:4547, 38391998, 3121095",

@@ -10,9 +10,12 @@ import com.vaadin.flow.component.html.Image;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.Route;
+import com.vaadin.flow.server.streams.DownloadHandler;
+import com.vaadin.flow.server.streams.DownloadResponse;
 import jakarta.annotation.security.RolesAllowed;
 import java.io.ByteArrayInputStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -28,6 +31,7 @@ import org.chancery.console.shell.FileUploadField;
 import org.chancery.console.shell.FileUploadHandler;
 import org.chancery.console.shell.LabelledField;
 import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.Actor;
 import org.chancery.features.city.importer.CityFile;
@@ -40,7 +44,7 @@ import org.chancery.features.city.twin.ImportBatchResult.Change;
 import org.locationtech.jts.geom.Envelope;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** Uploads a file, shows what it would change, and imports it. Between the two steps it keeps only the file's bytes. */
+/** Uploads a file, shows what it would change, and imports it. Between the steps it keeps only the file and its problems. */
 @Route(CityImportView.ROUTE)
 @RolesAllowed("ADMINISTRATOR")
 public class CityImportView extends AbstractConsoleView {
@@ -63,16 +67,18 @@ public class CityImportView extends AbstractConsoleView {
 
     private final transient ObjectProvider<DigitalTwin> twins;
     private final transient ErrorMessages errors;
+    private final transient MessageBundles texts;
     private final transient Actor actor = CurrentUser.actor();
     private final UI ui = UI.getCurrent();
     private final Div form = new Div();
     private final Paragraph progress = new Paragraph();
     private final Div result = new Div();
 
-    public CityImportView(ObjectProvider<DigitalTwin> twins, ErrorMessages errors) {
+    public CityImportView(ObjectProvider<DigitalTwin> twins, ErrorMessages errors, MessageBundles texts) {
         super("city.import.title");
         this.twins = twins;
         this.errors = errors;
+        this.texts = texts;
         addClassName("devices");
         add(new H1(t("city.import.title")));
         if (twins.getIfAvailable() == null) {
@@ -209,16 +215,28 @@ public class CityImportView extends AbstractConsoleView {
         if (problems.isEmpty()) {
             return;
         }
-        DataTable table = DataTable.translated(
-                "city.import.problems.list", "city.import.column.row", "city.import.column.problem");
+        DataTable table = DataTable.translated("city.import.problems.list", SkippedObjectsCsv.COLUMNS.toArray(String[]::new));
         problems.stream()
                 .limit(MAX_LISTED_PROBLEMS)
                 .forEach(problem -> table.addRow(
                         new Code(problem.row()),
+                        new Span(problem.source().id()),
+                        new Span(problem.source().name()),
                         new Span(t(problem.cause().messageKey(), problem.cause().detail()))));
-        result.add(new H2(t("city.import.problems", problems.size())), table);
+        result.add(new H2(t("city.import.problems", problems.size())), new Paragraph(downloadLink(problems)), table);
         if (problems.size() > MAX_LISTED_PROBLEMS) {
             result.add(Widgets.hint(t("city.import.problems.first", MAX_LISTED_PROBLEMS)));
         }
+    }
+
+    private Anchor downloadLink(List<ImportReport.RowProblem> problems) {
+        Locale locale = getLocale();
+        DownloadHandler file = DownloadHandler.fromInputStream(_ -> {
+            byte[] csv = SkippedObjectsCsv.toBytes(problems, texts, locale);
+            return new DownloadResponse(new ByteArrayInputStream(csv), "skipped.csv", "text/csv", csv.length);
+        });
+        Anchor link = new Anchor(file, t("city.import.problems.download"));
+        link.setId("import-skipped");
+        return link;
     }
 }
