@@ -7,6 +7,7 @@ const FLAT = { pitch: 0, bearing: 0 };
 /** The zoom at which a single device is shown. */
 const NEAREST = 16.3;
 const REST_MILLIS = 200;
+const SCALE_BAR_PIXELS = 130;
 const positions = (geometry) => geometry?.geometries?.flatMap(positions) ?? pairs(geometry?.coordinates ?? []);
 const pairs = (nested) => (typeof nested[0] === 'number' ? [nested] : nested.flatMap(pairs));
 
@@ -36,12 +37,12 @@ export class CityMap {
         version: 8,
         light: { anchor: 'map', position: [1.3, 210, 35], intensity: 0.18 },
         transition: { duration: 0 },
-        sources: { base: source, buildings: source, layer: source, moving: source, chosen: source },
+        sources: { base: source, labels: source, buildings: source, layer: source, moving: source, chosen: source },
         layers: layers(stage, flat),
       },
       ...(flat ? FLAT : TILTED),
       ...(software ? { maxCanvasSize: [1920, 1920] } : {}), // or a video wall needs seconds per frame
-      fadeDuration: 0, // there are no labels, but fading would still render frames
+      fadeDuration: 0, // fading labels would render extra frames
       maxZoom: 20,
       attributionControl: false,
       renderWorldCopies: false,
@@ -112,7 +113,8 @@ export class CityMap {
   /** Applies the current theme's colours and sizes. */
   async paint() {
     await this.ready;
-    for (const { id, paint } of layers(this.stage, this.flat)) {
+    for (const { id, paint, layout } of layers(this.stage, this.flat)) {
+      if (layout['text-size']) this.map.setLayoutProperty(id, 'text-size', layout['text-size']);
       for (const [name, value] of Object.entries(paint)) this.map.setPaintProperty(id, name, value);
     }
   }
@@ -138,7 +140,8 @@ export class CityMap {
     const before = this.#shown;
     this.#shown = { base, shapes, grades, moving: JSON.stringify(moving) };
     if (base !== before.base) {
-      this.map.getSource('base').setData(base);
+      this.map.getSource('base').setData({ type: base.type, features: base.features });
+      this.map.getSource('labels').setData(base.labels);
       if (!before.base?.outline.length) this.#frame(false);
     }
     if (shapes !== before.shapes) {
@@ -162,6 +165,16 @@ export class CityMap {
     if (this.map.isMoving() || this.map.getZoom() < BUILDINGS_ZOOM) return undefined;
     const [west, south, east, north] = this.map.getBounds().toArray().flat().map((degrees) => degrees.toFixed(5));
     return { west, south, east, north };
+  }
+
+  /** Returns a round distance at the centre of the map, and its length on the screen. */
+  scaleBar() {
+    const { map } = this;
+    const most = SCALE_BAR_PIXELS * scale();
+    const span = map.getCenter().distanceTo(map.unproject(map.project(map.getCenter()).add({ x: most, y: 0 })));
+    const power = 10 ** Math.floor(Math.log10(span));
+    const metres = power * ([5, 2].find((digit) => digit * power <= span) ?? 1);
+    return { metres, pixels: (most * metres) / span };
   }
 
   drawBuildings(buildings) {

@@ -5,6 +5,7 @@ import { CityMap } from './map.js';
 /** The server sends an update every two seconds, even if nothing changed. */
 const SILENCE_MILLIS = 20_000;
 const STAY_MILLIS = 60_000;
+const OSM_COPYRIGHT = 'https://www.openstreetmap.org/copyright';
 
 /** The client side of `CityMapComponent`: the map area of the city dashboard. */
 class CityStage extends HTMLElement {
@@ -116,6 +117,7 @@ class CityStage extends HTMLElement {
       await city.ready;
       city.map.on('render', () => this.#painted());
       this.#buttons(words, city);
+      this.#footer(words, city);
     } catch {
       this.city = undefined;
       this.dataset.state = 'unable';
@@ -133,6 +135,7 @@ class CityStage extends HTMLElement {
   async #draw(sheet, what) {
     const { city } = this;
     city.draw(sheet);
+    this.credit.hidden = !sheet.base.openStreetMap;
     this.#mark();
     const bounds = city.buildingBounds();
     const buildings = bounds && (await this.feed.buildings(sheet.base, bounds, this.#told.at));
@@ -144,7 +147,7 @@ class CityStage extends HTMLElement {
   #painted() {
     const { map } = this.city;
     if (this.dataset.state === 'drawn' || this.drawn !== this.#wanted()) return;
-    if (!['base', 'buildings', 'layer'].every((source) => map.isSourceLoaded(source))) return;
+    if (!['base', 'labels', 'buildings', 'layer'].every((source) => map.isSourceLoaded(source))) return;
     this.note.textContent = '';
     this.dataset.state = 'drawn';
     performance.mark('city-drawn');
@@ -174,6 +177,20 @@ class CityStage extends HTMLElement {
     add('+', words.larger, (cause) => city.map.zoomIn({}, cause));
     add('−', words.smaller, (cause) => city.map.zoomOut({}, cause));
     add('⌂', words.whole, () => city.whole());
+  }
+
+  /** Adds the scale bar, and the credit that OpenStreetMap's licence requires. */
+  #footer(words, city) {
+    const footer = this.#add('div', 'city-map-footer');
+    const add = (tag, properties) => footer.appendChild(Object.assign(document.createElement(tag), properties));
+    const bar = add('span', { className: 'city-scale', ariaHidden: 'true' });
+    this.credit = add('a', { href: OSM_COPYRIGHT, target: '_blank', rel: 'noreferrer', textContent: words.osm, hidden: true });
+    city.map.on('move', () => {
+      const { metres, pixels } = city.scaleBar();
+      const [amount, unit] = metres < 1000 ? [metres, 'meter'] : [metres / 1000, 'kilometer'];
+      bar.textContent = amount.toLocaleString(words.language, { style: 'unit', unit });
+      bar.style.width = `${pixels}px`;
+    });
   }
 
   #add(tag, className, textContent = '') {

@@ -1,8 +1,12 @@
 // Map styles. Grades differ in width, size and outline as well as colour; city-map.css has the matching legend.
 import { colours, scale } from './colours.js';
 
-const TOKENS = ['map-district', 'map-border', 'map-parcel', 'map-park', 'map-road', 'map-building']
+const TOKENS = ['map-district', 'map-border', 'map-parcel', 'map-park', 'map-water', 'map-railway', 'map-building']
+  .concat(['map-road', 'map-main-road', 'map-kerb', 'map-park-name', 'map-water-name'])
   .concat(['grade-0', 'grade-1', 'grade-2', 'grade-3', 'grade-none', 'ink', 'paper', 'blue']);
+
+/** The style names no glyph server, so MapLibre draws the letters itself, in the console's font. */
+const FONT = ['Noto Sans SC Variable'];
 
 /** In the order of `ConditionGrade`. A feature without a state has the first, most common grade. */
 export const USUAL = '0';
@@ -30,6 +34,8 @@ export const DETAILS = {
   districts: 'fill-opacity',
   buildings: 'fill-extrusion-opacity',
   borders: 'line-layer-opacity',
+  kerbs: 'line-layer-opacity',
+  sleepers: 'line-layer-opacity',
   hatches: 'line-layer-opacity',
   households: 'circle-opacity',
 };
@@ -42,22 +48,42 @@ export function layers(element, flat) {
   const layer = (id, type, source, filter, paint, layout = {}) => ({ id, type, source, filter, paint, layout });
   // Round ends triple the triangles of a short road, and cannot be seen from afar.
   const round = { 'line-cap': ['step', ['zoom'], 'butt', BUILDINGS_ZOOM, 'round'], 'line-join': 'round' };
-  const beside = sized(2.6); // each direction on its own side
+  const byClass = (main, local, unknown) => ['match', ['get', 'roadClass'], 'main', main, 'local', local, unknown];
+  const lane = byClass(7, 4.4, 7);
+  const beside = sized(byClass(2.6, 1.6, 2.6)); // each direction on its own side
+  const label = (id, filter, minzoom, layout) => ({
+    ...layer(id, 'symbol', 'labels', filter, {
+      'text-color': ['match', ['get', 'type'], 'Water', c['map-water-name'], 'Park', c['map-park-name'], c.ink],
+      'text-halo-color': c.paper,
+      'text-halo-width': 1.4 * scale(),
+    }, { 'text-field': ['get', 'name'], 'text-font': FONT, 'text-size': 12 * scale(), 'text-pitch-alignment': 'viewport', ...layout }),
+    minzoom,
+  });
   return [
     layer('districts', 'fill', 'base', is('District'), { 'fill-color': c['map-district'], 'fill-antialias': false }),
     layer('parcels', 'fill', 'base', is('Parcel'), {
       'fill-color': ['match', ['get', 'use'], 'park', c['map-park'], c['map-parcel']],
       'fill-antialias': false,
     }),
+    layer('parks', 'fill', 'base', ['all', is('Park'), shaped('Polygon')], { 'fill-color': c['map-park'], 'fill-antialias': false }),
+    layer('water', 'fill', 'base', ['all', is('Water'), shaped('Polygon')], { 'fill-color': c['map-water'], 'fill-antialias': false }),
+    layer('rivers', 'line', 'base', ['all', is('Water'), shaped('LineString')], { 'line-color': c['map-water'], 'line-width': sized(4) }),
+    layer('railways', 'line', 'base', is('Railway'), { 'line-color': c['map-railway'], 'line-width': sized(1) }),
+    layer('sleepers', 'line', 'base', is('Railway'), { 'line-color': c['map-railway'], 'line-width': sized(3), 'line-dasharray': [0.25, 3] }),
     layer('areas', 'fill', 'layer', shaped('Polygon'), {
       'fill-color': tone,
       'fill-opacity': graded(0.12, 0.26, 0.32, 0.38, 0, 0, 0),
     }),
     layer('edges', 'line', 'layer', ['all', shaped('Polygon'), is('Parcel')], { 'line-color': tone, 'line-width': sized(1) }),
-    layer('roads', 'line', 'base', is('Road'), { 'line-color': c['map-road'], 'line-width': sized(7), 'line-offset': beside }, round),
+    layer('kerbs', 'line', 'base', is('Road'), { 'line-color': c['map-kerb'], 'line-width': sized(['+', lane, 1.6]), 'line-offset': beside }, round),
+    layer('roads', 'line', 'base', is('Road'), {
+      'line-color': byClass(c['map-main-road'], c['map-road'], c['map-road']),
+      'line-width': sized(lane),
+      'line-offset': beside,
+    }, round),
     layer('borders', 'line', 'base', is('District'), {
       'line-color': c['map-border'],
-      'line-width': 1.2 * scale(),
+      'line-width': 1.5 * scale(),
       'line-dasharray': [4, 3],
     }),
     layer('chosen-area', 'fill', 'chosen', shaped('Polygon'), { 'fill-color': c.blue, 'fill-opacity': 0.1 }),
@@ -86,6 +112,8 @@ export function layers(element, flat) {
       'line-offset': sized(graded(2.6, 2.6, 2.6, 4.2, 2.6, 2.6, 2.6)),
       'line-dasharray': [1.5, 2],
     }),
+    label('place-names', shaped('Point'), 13, { 'text-max-width': 7, 'text-padding': 6 }),
+    label('street-names', shaped('LineString'), 14, { 'symbol-placement': 'line', 'symbol-spacing': 320, 'text-max-angle': 35 }),
     layer('households', 'circle', 'layer', ['all', shaped('Point'), ['has', 'personal']], { 'circle-color': none, 'circle-radius': sized(1.5) }),
     layer('points', 'circle', 'layer', ['all', shaped('Point'), ['!', ['has', 'personal']]], {
       'circle-color': graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], c.paper, c.paper, none),

@@ -81,8 +81,7 @@ final class CityImportCommand implements Callable<Integer> {
         printSummary(report);
         printProblems(file, report.problems());
         writeSkipped(report);
-        boolean acceptable =
-                report.problems().isEmpty() || skipInvalid && !report.counts().isEmpty();
+        boolean acceptable = !report.counts().isEmpty() && (skipInvalid || !report.hasErrors());
         if (preview || !acceptable) {
             print(acceptable ? "city.import.previewed" : "city.import.cli.invalid");
             return acceptable ? ExitCodes.OK : ExitCodes.NEGATIVE;
@@ -103,10 +102,7 @@ final class CityImportCommand implements Callable<Integer> {
 
     private CityImporter check(CityFile file) {
         try {
-            return CityImporter.preview(
-                    file,
-                    this::post,
-                    progress("city.import.checking"));
+            return CityImporter.preview(file, this::post, progress("city.import.checking"));
         } catch (CityImportException e) {
             throw new CommandFailedException(text(e.messageKey(), e.detail()) + " " + text("city.import.unchanged"));
         }
@@ -148,7 +144,9 @@ final class CityImportCommand implements Callable<Integer> {
     }
 
     private void printProblems(CityFile file, List<ImportReport.RowProblem> problems) {
-        problems.stream().limit(MAX_LISTED_PROBLEMS).forEach(problem -> terminal.out().println(describe(file, problem)));
+        problems.stream()
+                .limit(MAX_LISTED_PROBLEMS)
+                .forEach(problem -> terminal.out().println(describe(file, problem)));
         if (!problems.isEmpty()) {
             print("city.import.problems", problems.size());
         }

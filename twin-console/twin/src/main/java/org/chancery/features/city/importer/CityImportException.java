@@ -3,6 +3,9 @@ package org.chancery.features.city.importer;
 /** A problem with a file or one of its rows. Its text is the message {@link #messageKey()}, with the detail as {0}. */
 public final class CityImportException extends RuntimeException {
 
+    /** The code for a valid boundary that is larger or smaller than the city's districts. */
+    static final String OTHER_LEVEL = "other-level";
+
     private static final int MAX_DETAIL_LENGTH = 300;
 
     private final String code;
@@ -21,6 +24,11 @@ public final class CityImportException extends RuntimeException {
 
     public String messageKey() {
         return "city.import.problem." + code;
+    }
+
+    /** Returns whether the file is at fault. Otherwise the object is valid, but the city has no use for it. */
+    boolean isError() {
+        return !code.equals(OTHER_LEVEL);
     }
 
     public String detail() {

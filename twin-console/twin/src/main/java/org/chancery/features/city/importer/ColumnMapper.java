@@ -23,15 +23,20 @@ import org.chancery.features.city.twin.ngsi.NgsiVocabulary;
 record ColumnMapper(UnaryOperator<String> columns) {
 
     private static final int MAX_TEXT_LENGTH = 200;
-    private static final List<String> TEXTS =
-            List.of(CityVocabulary.NAME, CityVocabulary.STREET_ADDRESS, CityVocabulary.USE, CityVocabulary.MEASURE);
+    private static final List<String> TEXTS = List.of(
+            CityVocabulary.NAME,
+            CityVocabulary.STREET_ADDRESS,
+            CityVocabulary.USE,
+            CityVocabulary.MEASURE,
+            CityVocabulary.ROAD_CLASS);
     private static final List<String> NUMBERS =
             List.of(CityVocabulary.HEIGHT, CityVocabulary.SPEED_LIMIT, CityVocabulary.PERIOD);
     private static final List<String> FROM_REGISTERS = List.of(CityVocabulary.COMPANY, CityVocabulary.LICENCE);
 
     RowSource toSource(long row) {
         String name = columns.apply(CityVocabulary.NAME);
-        return new RowSource(String.valueOf(row), columns.apply("id"), name.isEmpty() ? columns.apply("name_en") : name);
+        return new RowSource(
+                String.valueOf(row), columns.apply("id"), name.isEmpty() ? columns.apply("name_en") : name);
     }
 
     CityEntity toEntity(String defaultType) {

@@ -23,6 +23,11 @@ public record ImportReport(SortedMap<String, Map<Change, Long>> counts, List<Row
         }
     }
 
+    /** Returns whether an object is skipped because it is invalid, which the user must accept. */
+    public boolean hasErrors() {
+        return problems.stream().anyMatch(problem -> problem.cause().isError());
+    }
+
     public long count(String type, Change change) {
         return counts.getOrDefault(type, Map.of()).getOrDefault(change, 0L);
     }

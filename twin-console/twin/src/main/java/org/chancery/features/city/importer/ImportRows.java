@@ -59,10 +59,14 @@ final class ImportRows {
                 throw new CityImportException("duplicate", earlier.source().row());
             }
         } catch (CityImportException problem) {
-            problems.add(new RowProblem(source, problem));
+            skip(source, problem);
         }
         limits.checkPositions(positions);
         checkCount(byId.size() + problems.size());
+    }
+
+    void skip(RowSource source, CityImportException reason) {
+        problems.add(new RowProblem(source, reason));
     }
 
     static void checkCount(int entities) {

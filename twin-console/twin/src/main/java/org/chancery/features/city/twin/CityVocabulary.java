@@ -59,6 +59,14 @@ public final class CityVocabulary {
 
     public static final String LICENCE = "Licence";
 
+    /** A sea, lake or river, as an area or a line. It only helps to read the map, as parks and railways do. */
+    public static final String WATER = "Water";
+
+    /** A park or a wood. */
+    public static final String PARK = "Park";
+
+    public static final String RAILWAY = "Railway";
+
     // Static attributes
 
     public static final String NAME = "name";
@@ -116,6 +124,9 @@ public final class CityVocabulary {
 
     /** The weather on a corridor: clear, rain, fog, snow. */
     public static final String WEATHER = "weather";
+
+    /** How prominent a road is on the map: main, local. */
+    public static final String ROAD_CLASS = "roadClass";
 
     /** In km/h. */
     public static final String SPEED_LIMIT = "speedLimit";

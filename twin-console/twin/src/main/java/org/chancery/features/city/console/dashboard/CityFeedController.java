@@ -40,14 +40,20 @@ class CityFeedController {
             @RequestParam(defaultValue = "") String at,
             @RequestParam(defaultValue = "") String language) {
         CityMapSnapshot.LayerData layerData = snapshot(at).layerData(requireLayer(layer));
+        List<MapFeature> features = layerData.features();
+        Map<String, Object> members = new HashMap<>(Map.of(
+                "edition", layerData.revision(),
+                "outline", layerData.outline().map(GeoJsonBuilder::position).toList()));
+        if (requireLayer(layer) == MapLayer.BASE) {
+            members.put(
+                    "labels",
+                    MapLabelBuilder.build(features, CityFormatter.languageTag(Locale.forLanguageTag(language))));
+            members.put(
+                    "openStreetMap",
+                    features.stream().anyMatch(feature -> feature.id().contains(":osm-")));
+        }
         return collection(
-                layerData.features().stream().filter(feature -> !feature.hasType(CityVocabulary.BUILDING)),
-                language,
-                Map.of(
-                        "edition",
-                        layerData.revision(),
-                        "outline",
-                        layerData.outline().map(GeoJsonBuilder::position).toList()));
+                features.stream().filter(feature -> !feature.hasType(CityVocabulary.BUILDING)), language, members);
     }
 
     /**
@@ -106,7 +112,7 @@ class CityFeedController {
         properties.put("id", feature.id());
         properties.put("type", feature.type());
         properties.put("name", feature.entity().name(language));
-        for (String name : List.of(CityVocabulary.HEIGHT, CityVocabulary.USE)) {
+        for (String name : List.of(CityVocabulary.HEIGHT, CityVocabulary.USE, CityVocabulary.ROAD_CLASS)) {
             feature.entity().value(name).ifPresent(value -> properties.put(name, value));
         }
         if (feature.entity().isPersonal()) {

@@ -52,7 +52,7 @@ class CityMapComponent extends ClientRenderedComponent {
         CityViewLocation location = view.location();
         CityMapSnapshot snapshot = view.snapshot();
         Map<String, Object> labels = new HashMap<>(view.formatter().clientSettings());
-        Stream.of("map", "loading", "unable", "table", "lost", "larger", "smaller", "whole")
+        Stream.of("map", "loading", "unable", "table", "lost", "larger", "smaller", "whole", "osm")
                 .forEach(key -> labels.put(key, view.t("city.stage." + key)));
         Map<String, Object> all = new HashMap<>(Map.of(
                 "words", labels,

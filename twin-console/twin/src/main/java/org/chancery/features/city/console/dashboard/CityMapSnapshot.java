@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -32,10 +33,14 @@ final class CityMapSnapshot {
      */
     record LayerData(List<MapFeature> features, String revision, String grades, String tag) {
 
+        /** Rivers and railways run far beyond a city. */
+        private static final Set<String> FAR_REACHING = Set.of(CityVocabulary.WATER, CityVocabulary.RAILWAY);
+
         /** Returns the vertices of the features' convex hull, to which the map fits its camera. */
         Stream<Coordinate> outline() {
             Geometry all = new GeometryFactory()
                     .buildGeometry(features.stream()
+                            .filter(feature -> !FAR_REACHING.contains(feature.type()))
                             .flatMap(feature -> feature.place().stream())
                             .toList());
             return Stream.of(all.convexHull().getCoordinates());

@@ -36,6 +36,12 @@ record MapFeature(
         return entity.type().equals(type);
     }
 
+    /** Returns whether it has a name other than its id. */
+    boolean isNamed() {
+        return entity.attributes().containsKey(CityVocabulary.NAME)
+                && !id().endsWith(":" + CityVocabulary.encodeKey(entity.name("en")));
+    }
+
     boolean isDevice() {
         return entity.value(CityVocabulary.PERIOD).isPresent();
     }

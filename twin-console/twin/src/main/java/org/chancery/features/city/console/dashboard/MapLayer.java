@@ -24,7 +24,10 @@ enum MapLayer {
             CityVocabulary.CORRIDOR,
             CityVocabulary.ROAD,
             CityVocabulary.PARCEL,
-            CityVocabulary.BUILDING);
+            CityVocabulary.BUILDING,
+            CityVocabulary.WATER,
+            CityVocabulary.PARK,
+            CityVocabulary.RAILWAY);
 
     /** Returns the name used in URLs and message keys. */
     String key() {
@@ -43,7 +46,11 @@ enum MapLayer {
             case CityVocabulary.METER -> ENERGY;
             case CityVocabulary.PARCEL, CityVocabulary.SCHOOL, CityVocabulary.COMPANY, CityVocabulary.LICENCE ->
                 PARCELS;
-            case CityVocabulary.CORRIDOR, CityVocabulary.BUILDING -> BASE;
+            case CityVocabulary.CORRIDOR,
+                    CityVocabulary.BUILDING,
+                    CityVocabulary.WATER,
+                    CityVocabulary.PARK,
+                    CityVocabulary.RAILWAY -> BASE;
             default -> FACILITIES;
         };
     }

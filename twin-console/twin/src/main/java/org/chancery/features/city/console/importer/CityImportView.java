@@ -59,6 +59,9 @@ public class CityImportView extends AbstractConsoleView {
             CityVocabulary.PARCEL,
             CityVocabulary.ROAD,
             CityVocabulary.DISTRICT,
+            CityVocabulary.WATER,
+            CityVocabulary.PARK,
+            CityVocabulary.RAILWAY,
             CityVocabulary.SCHOOL,
             CityVocabulary.LAMP);
 
@@ -204,7 +207,7 @@ public class CityImportView extends AbstractConsoleView {
         counts.setVisible(!report.counts().isEmpty());
         result.add(counts);
         showProblems(report.problems());
-        String action = t(report.problems().isEmpty() ? "city.import.apply" : "city.import.apply.valid");
+        String action = t(report.hasErrors() ? "city.import.apply.valid" : "city.import.apply");
         result.add(
                 report.changes() == 0
                         ? new Paragraph(t("city.import.nothing"))
@@ -215,7 +218,8 @@ public class CityImportView extends AbstractConsoleView {
         if (problems.isEmpty()) {
             return;
         }
-        DataTable table = DataTable.translated("city.import.problems.list", SkippedObjectsCsv.COLUMNS.toArray(String[]::new));
+        DataTable table =
+                DataTable.translated("city.import.problems.list", SkippedObjectsCsv.COLUMNS.toArray(String[]::new));
         problems.stream()
                 .limit(MAX_LISTED_PROBLEMS)
                 .forEach(problem -> table.addRow(

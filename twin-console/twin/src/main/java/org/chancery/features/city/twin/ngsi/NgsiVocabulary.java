@@ -41,7 +41,10 @@ public final class NgsiVocabulary {
             CityVocabulary.BUILDING,
             CityVocabulary.SCHOOL,
             CityVocabulary.COMPANY,
-            CityVocabulary.LICENCE);
+            CityVocabulary.LICENCE,
+            CityVocabulary.WATER,
+            CityVocabulary.PARK,
+            CityVocabulary.RAILWAY);
 
     /** UN/CEFACT common codes, by attribute. */
     static final Map<String, String> UNITS = Map.ofEntries(
@@ -93,6 +96,7 @@ public final class NgsiVocabulary {
     private static final List<String> STATIC_ATTRIBUTES = List.of(
             CityVocabulary.NAME,
             CityVocabulary.SPEED_LIMIT,
+            CityVocabulary.ROAD_CLASS,
             CityVocabulary.STREET_ADDRESS,
             CityVocabulary.HEIGHT,
             CityVocabulary.AREA,

@@ -14,8 +14,14 @@ import org.chancery.features.city.twin.CityVocabulary;
 final class ProtectedEntityAttributes {
 
     /** All other city types, including any added later, are part of the topology. */
-    private static final Set<String> EXEMPT_TYPES =
-            Set.of(CityVocabulary.PARCEL, CityVocabulary.BUILDING, CityVocabulary.SCHOOL, CityVocabulary.COMPANY);
+    private static final Set<String> EXEMPT_TYPES = Set.of(
+            CityVocabulary.PARCEL,
+            CityVocabulary.BUILDING,
+            CityVocabulary.SCHOOL,
+            CityVocabulary.COMPANY,
+            CityVocabulary.WATER,
+            CityVocabulary.PARK,
+            CityVocabulary.RAILWAY);
 
     /** An entity of any type is part of the topology if it has one of these. */
     private static final List<String> MARKER_ATTRIBUTES =
