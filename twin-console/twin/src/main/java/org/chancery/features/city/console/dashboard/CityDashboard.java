@@ -44,7 +44,7 @@ class CityDashboard extends Div {
         time = new CityTimeBar(formatter, location);
         announcement.setClassName("heard-only");
         announcement.getElement().setAttribute("role", "status");
-        body.add(metrics, map, legend, table, overview, errorArea);
+        body.add(metrics, new CitySearchForm(formatter, location), map, legend, table, overview, errorArea);
         add(header, body, time, announcement);
         getElement().setAttribute("aria-busy", "true");
     }

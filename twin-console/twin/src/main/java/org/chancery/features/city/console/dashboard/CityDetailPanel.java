@@ -8,11 +8,15 @@ import com.vaadin.flow.component.html.Section;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.chancery.console.shell.Widgets;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
 
 /** The sidebar for the selected item. One is created per selection and redrawn whenever the city changes. */
 abstract class CityDetailPanel extends Section {
+
+    private static final int MAX_LINES = 20;
 
     final transient CityContext context;
     private final DiffingContainer breadcrumbs = new DiffingContainer("city-way");
@@ -35,6 +39,12 @@ abstract class CityDetailPanel extends Section {
         }
         if (location.has(Param.ALERT)) {
             return Optional.of(new AlertPanel(context));
+        }
+        if (location.has(Param.STREET)) {
+            return Optional.of(new StreetPanel(context));
+        }
+        if (location.has(Param.FIND)) {
+            return Optional.of(new CitySearchPanel(context));
         }
         return location.has(Param.CASE) ? Optional.of(new CityCasePanel(context)) : Optional.empty();
     }
@@ -63,6 +73,16 @@ abstract class CityDetailPanel extends Section {
 
     static String district(CityViewModel view, String id) {
         return view.snapshot().feature(id).map(MapFeature::district).orElse("");
+    }
+
+    /** Returns a {@link #section} with the first items, and the number of the others. */
+    static <T> Div shortSection(CityViewModel view, String headingKey, List<T> items, Function<T, Component> toLine) {
+        Div section = section(
+                view.t(headingKey), items.stream().limit(MAX_LINES).map(toLine).toList());
+        if (items.size() > MAX_LINES) {
+            section.add(Widgets.hint(view.t("city.evidence.more", items.size() - MAX_LINES)));
+        }
+        return section;
     }
 
     /** Returns a list with a heading, or an empty element if there are no items. */

@@ -67,10 +67,11 @@ class CityMapComponent extends ClientRenderedComponent {
                 "hidden", location.isTable(),
                 "survey", snapshot.time().toString()));
         all.put("pins", pins(view));
-        all.put("key", subject.orElse(""));
+        all.put("key", subject.orElse(location.has(Param.STREET) ? location.selectionKey() : ""));
         all.put(
                 "geometry",
                 TrafficPlanEditor.highlight(view)
+                        .or(() -> StreetPanel.highlight(view))
                         .or(() -> subject.flatMap(snapshot::feature).flatMap(MapFeature::place))
                         .map(GeoJsonBuilder::geometry)
                         .orElse(Map.of()));

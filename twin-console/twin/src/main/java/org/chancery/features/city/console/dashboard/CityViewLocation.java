@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.chancery.console.shell.ConsoleNavigator;
 import org.chancery.features.alerts.AlertService;
 import org.chancery.features.city.twin.SensorReading;
@@ -37,6 +38,10 @@ record CityViewLocation(Map<Param, String> params) {
         READING,
         ALERT,
         CASE,
+        /** One road of the selected street. */
+        STREET,
+        /** The text that is searched for in the whole city. */
+        FIND,
         /** The road or sign at which the corridor or diversion that is being drawn starts. */
         FROM,
         Q,
@@ -128,10 +133,10 @@ record CityViewLocation(Map<Param, String> params) {
     }
 
     CityViewLocation withoutSelection() {
-        return without(Param.ENTITY, Param.ATTRIBUTE, Param.READING, Param.ALERT, Param.CASE);
+        return without(Param.ENTITY, Param.ATTRIBUTE, Param.READING, Param.ALERT, Param.CASE, Param.STREET, Param.FIND);
     }
 
-    /** @param kind {@code ENTITY}, {@code ALERT} or {@code CASE} */
+    /** @param kind {@code ENTITY}, {@code ALERT}, {@code CASE}, {@code STREET} or {@code FIND} */
     CityViewLocation withSelection(Param kind, String id) {
         return withoutSelection().with(kind, id);
     }
@@ -145,7 +150,12 @@ record CityViewLocation(Map<Param, String> params) {
     /** Returns a stable key for the selected item, or an empty string if there is none. */
     String selectionKey() {
         String reading = has(Param.READING) ? get(Param.ATTRIBUTE) + get(Param.READING) : "";
-        return has(Param.ENTITY) ? get(Param.ENTITY) + reading : get(Param.ALERT) + get(Param.CASE);
+        return has(Param.ENTITY)
+                ? get(Param.ENTITY) + reading
+                : Stream.of(Param.ALERT, Param.CASE, Param.STREET, Param.FIND)
+                        .filter(this::has)
+                        .map(param -> param.key() + "=" + get(param))
+                        .collect(Collectors.joining("&"));
     }
 
     String href() {

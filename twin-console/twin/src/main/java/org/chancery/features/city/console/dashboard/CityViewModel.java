@@ -2,6 +2,7 @@ package org.chancery.features.city.console.dashboard;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.ListItem;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
@@ -12,6 +13,7 @@ import org.chancery.features.alerts.AlertService;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.api.CityCaseService.CityCase;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.twin.CityVocabulary;
 
 /** The data from which the city view is rendered, with factories for shared elements. */
 record CityViewModel(CitySituation situation, CityViewLocation location, CityFormatter formatter) {
@@ -44,6 +46,23 @@ record CityViewModel(CitySituation situation, CityViewLocation location, CityFor
 
     Anchor entityLink(String id) {
         return link(location.withSelection(Param.ENTITY, id), name(id));
+    }
+
+    /** Returns a link that also opens the entity's layer, followed by its type and district. */
+    Div placeEntry(MapFeature feature) {
+        MapLayer layer = MapLayer.forType(feature.type());
+        CityViewLocation target = layer == MapLayer.BASE ? location : location.withLayer(layer);
+        return placeEntry(target.withSelection(Param.ENTITY, feature.id()), feature, formatter.type(feature.type()));
+    }
+
+    Div placeEntry(CityViewLocation target, MapFeature feature, String kind) {
+        Anchor link = link(target, formatter.name(feature));
+        link.getElement().setAttribute(DiffingContainer.KEY, feature.id());
+        boolean inDistrict = !feature.district().isEmpty() && !feature.hasType(CityVocabulary.DISTRICT);
+        return Widgets.box(
+                "city-line-text",
+                link,
+                Widgets.span("hint", inDistrict ? kind + " · " + name(feature.district()) : kind));
     }
 
     Anchor caseLink(String number) {

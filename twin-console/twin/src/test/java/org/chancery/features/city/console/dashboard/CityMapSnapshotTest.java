@@ -32,6 +32,8 @@ import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.Polygon;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the city data supplied to the map. */
 class CityMapSnapshotTest {
@@ -206,6 +208,40 @@ class CityMapSnapshotTest {
     }
 
     @Test
+    void searchFindsEachStreetOnceAndDevicesOfAllLayers() {
+        twin.describe(List.of(
+                road("a", 113, 113.1).withName("磨坊巷", "Mill Lane"),
+                road("b", 113.1, 113.2).withName("磨坊巷", "Mill Lane"),
+                device(CityVocabulary.LAMP, "L17").withName("磨坊巷路灯", "Mill Lane lamp"),
+                device(CityVocabulary.AIR_STATION, "a1").withName("Töölö", "Töölö"),
+                building("house", 113, 0.1).withProperty(CityVocabulary.STREET_ADDRESS, "磨坊巷4号")));
+
+        assertThat(search("mill LANE")).containsExactly(List.of("Mill Lane"), List.of("Mill Lane lamp"), List.of());
+        assertThat(search("磨坊")).containsExactly(List.of("Mill Lane"), List.of("Mill Lane lamp"), List.of("house"));
+        assertThat(search("toolo")).containsExactly(List.of(), List.of("Töölö"), List.of());
+        assertThat(search("l17")).isEqualTo(search("urn:ngsi-ld:Lamp:L17")).contains(List.of("Mill Lane lamp"));
+        assertThat(search("ngsi")).allMatch(List::isEmpty);
+        assertThat(search(" ")).allMatch(List::isEmpty);
+    }
+
+    @Test
+    void streetNameRunsAlongAllItsSectionsAndAnIdIsNoName() {
+        twin.describe(List.of(
+                road("a", 113, 113.1).withName("磨坊巷", "Mill Lane"),
+                road("a-back", 113.1, 113).withName("磨坊巷", "Mill Lane"),
+                road("b", 113.1, 113.2).withName("磨坊巷", "Mill Lane"),
+                road("unnamed", 114, 115),
+                road("edge7", 115, 116).withProperty(CityVocabulary.NAME, "edge7")));
+
+        JsonNode labels = JsonMapper.shared()
+                .valueToTree(MapLabelBuilder.build(snapshot(NOW).layerData(MapLayer.BASE).features(), "zh-CN"));
+
+        assertThat(labels.findValuesAsString("name")).containsExactly("磨坊巷");
+        assertThat(labels.at("/features/0/geometry/type").asString()).isEqualTo("LineString");
+        assertThat(labels.at("/features/0/geometry/coordinates")).hasSize(3);
+    }
+
+    @Test
     void cachedSurveyStillRequiresPermission() {
         snapshots.get(Actor.TWIN, Optional.empty());
         Actor citizen = new Actor("p-1", "public", Set.of(Actor.Role.APPLICANT), Set.of());
@@ -223,6 +259,19 @@ class CityMapSnapshotTest {
 
         assertThat(GeoJsonBuilder.geometry(clockwise).get("coordinates"))
                 .hasToString("[[[0.0, 0.0], [1.0, 0.0], [0.0, 1.234568], [0.0, 0.0]]]");
+    }
+
+    /** Returns the English names of the streets, devices and places that are found. */
+    private List<List<String>> search(String text) {
+        CitySearch.Result result = new CitySearch(text).find(snapshot(NOW), "en");
+        return Stream.of(result.streets(), result.devices(), result.places())
+                .map(found -> found.stream().map(feature -> feature.entity().name("en")).toList())
+                .toList();
+    }
+
+    private static CityEntity road(String name, double from, double to) {
+        return CityEntity.of(CityVocabulary.ROAD, name)
+                .withLocation(GEOMETRY.createLineString(new Coordinate[] {new Coordinate(from, 28), new Coordinate(to, 28)}));
     }
 
     private static CityEntity building(String name, double west, double degrees) {
