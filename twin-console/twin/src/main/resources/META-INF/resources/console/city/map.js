@@ -6,6 +6,8 @@ const TILTED = { pitch: 48, bearing: -18 };
 const FLAT = { pitch: 0, bearing: 0 };
 /** The zoom at which a single device is shown. */
 const NEAREST = 16.3;
+/** The map starts with the whole world, which the office's service should not have to draw. */
+const TILES_ZOOM = 8;
 const REST_MILLIS = 200;
 const SCALE_BAR_PIXELS = 130;
 const positions = (geometry) => geometry?.geometries?.flatMap(positions) ?? pairs(geometry?.coordinates ?? []);
@@ -18,6 +20,12 @@ function hasGraphicsCard() {
   return Boolean(name) && !/SwiftShader|llvmpipe/.test(name);
 }
 
+/** @param tiles the settings of the office's map service, or nothing. `MapTileController` relays its images. */
+function tileSource(tiles) {
+  const address = `${new URL('city-feed/tiles', document.baseURI)}/{z}/{x}/{y}`;
+  return tiles && { tiles: { type: 'raster', tiles: [address], tileSize: 256, minzoom: Math.min(TILES_ZOOM, tiles.maxZoom), maxzoom: tiles.maxZoom } };
+}
+
 /** Renders the map and reports what the user points at. The canvas extends beneath the surrounding cards. */
 export class CityMap {
   #pins = new Map();
@@ -27,8 +35,8 @@ export class CityMap {
   #buildings = NOTHING;
 
   /** @throws if the browser has no WebGL */
-  constructor(library, stage, canvas, { label, flat, chosen, pointed, rested }) {
-    Object.assign(this, { library, stage, canvas, flat });
+  constructor(library, stage, canvas, { label, flat, tiles, chosen, pointed, rested }) {
+    Object.assign(this, { library, stage, canvas, flat, tiles });
     const source = { type: 'geojson', data: NOTHING, maxzoom: 16, tolerance: 0.2, buffer: 48 };
     const software = !hasGraphicsCard();
     this.map = new library.Map({
@@ -37,8 +45,8 @@ export class CityMap {
         version: 8,
         light: { anchor: 'map', position: [1.3, 210, 35], intensity: 0.18 },
         transition: { duration: 0 },
-        sources: { base: source, labels: source, buildings: source, layer: source, moving: source, chosen: source },
-        layers: layers(stage, flat),
+        sources: { base: source, labels: source, buildings: source, layer: source, moving: source, chosen: source, ...tileSource(tiles) },
+        layers: layers(stage, flat, tiles),
       },
       ...(flat ? FLAT : TILTED),
       ...(software ? { maxCanvasSize: [1920, 1920] } : {}), // or a video wall needs seconds per frame
@@ -46,6 +54,7 @@ export class CityMap {
       maxZoom: 20,
       attributionControl: false,
       renderWorldCopies: false,
+      transformRequest: (url) => ({ url, headers: { 'X-Requested-With': 'XMLHttpRequest' } }), // sign-in must not lead to a tile
       locale: { 'Map.Title': label },
     });
     this.ready = this.map.once('style.load');
@@ -113,7 +122,7 @@ export class CityMap {
   /** Applies the current theme's colours and sizes. */
   async paint() {
     await this.ready;
-    for (const { id, paint, layout } of layers(this.stage, this.flat)) {
+    for (const { id, paint, layout } of layers(this.stage, this.flat, this.tiles)) {
       if (layout['text-size']) this.map.setLayoutProperty(id, 'text-size', layout['text-size']);
       for (const [name, value] of Object.entries(paint)) this.map.setPaintProperty(id, name, value);
     }

@@ -11,7 +11,7 @@ const OSM_COPYRIGHT = 'https://www.openstreetmap.org/copyright';
 class CityStage extends HTMLElement {
   #told = {};
 
-  /** @param news the changed properties: words, layer, at, flat, wall, hidden, pins, key, geometry, survey */
+  /** @param news the changed properties: words, tiles, layer, at, flat, wall, hidden, pins, key, geometry, survey */
   tell(news) {
     Object.assign(this.#told, news);
     if (!this.isConnected) return;
@@ -102,13 +102,14 @@ class CityStage extends HTMLElement {
   }
 
   async #open() {
-    const { words, flat } = this.#told;
+    const { words, flat, tiles } = this.#told;
     try {
       const library = await window.chanceryLibraries.maps();
       if (!this.life) return;
       const city = new CityMap(library, this, this.canvas, {
         label: words.map,
         flat,
+        tiles,
         chosen: (kind, id) => this.#say('city-choose', { kind, id }),
         pointed: (feature, point) => this.#point(feature, point),
         rested: () => this.#follow(),
@@ -185,6 +186,7 @@ class CityStage extends HTMLElement {
     const add = (tag, properties) => footer.appendChild(Object.assign(document.createElement(tag), properties));
     const bar = add('span', { className: 'city-scale', ariaHidden: 'true' });
     this.credit = add('a', { href: OSM_COPYRIGHT, target: '_blank', rel: 'noreferrer', textContent: words.osm, hidden: true });
+    add('span', { textContent: this.#told.tiles?.credit ?? '' });
     city.map.on('move', () => {
       const { metres, pixels } = city.scaleBar();
       const [amount, unit] = metres < 1000 ? [metres, 'meter'] : [metres / 1000, 'kilometer'];

@@ -2,7 +2,7 @@
 import { colours, scale } from './colours.js';
 
 const TOKENS = ['map-district', 'map-border', 'map-parcel', 'map-park', 'map-water', 'map-railway', 'map-building']
-  .concat(['map-road', 'map-main-road', 'map-kerb', 'map-park-name', 'map-water-name'])
+  .concat(['map-road', 'map-main-road', 'map-kerb', 'map-park-name', 'map-water-name', 'map-tile-white'])
   .concat(['grade-0', 'grade-1', 'grade-2', 'grade-3', 'grade-none', 'ink', 'paper', 'blue']);
 
 /** The style names no glyph server, so MapLibre draws the letters itself, in the console's font. */
@@ -40,9 +40,19 @@ export const DETAILS = {
   households: 'circle-opacity',
 };
 
-/** Uses the page's background, which costs nothing to render. */
-export function layers(element, flat) {
+/** The office's tiles cover the built-in base map, which shows wherever a tile is missing. */
+export function layers(element, flat, tiles) {
   const c = colours(element, TOKENS);
+  const all = vectorLayers(c, flat);
+  if (!tiles) return all;
+  const isBase = ({ source }) => ['base', 'buildings', 'labels'].includes(source);
+  const brightness = parseInt(c['map-tile-white'].match(/\d+/)) / 255;
+  const paint = { 'raster-brightness-max': brightness, 'raster-fade-duration': 0 };
+  return [...all.filter(isBase), { id: 'tiles', type: 'raster', source: 'tiles', paint, layout: {} }, ...all.filter((one) => !isBase(one))];
+}
+
+/** Uses the page's background, which costs nothing to render. */
+function vectorLayers(c, flat) {
   const none = c['grade-none'];
   const tone = graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], none, none, none);
   const layer = (id, type, source, filter, paint, layout = {}) => ({ id, type, source, filter, paint, layout });

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.chancery.console.shell.MessageBanner;
 import org.chancery.console.shell.Widgets;
 import org.chancery.features.alerts.AlertService.Alert;
+import org.chancery.features.city.tiles.MapTileProperties;
 
 /** Lays out and updates the components of the city dashboard. */
 class CityDashboard extends Div {
@@ -33,12 +34,12 @@ class CityDashboard extends Div {
     /** Moves the focus to the navigation target once it is rendered. */
     private transient Optional<Runnable> pendingFocus = Optional.empty();
 
-    CityDashboard(CityContext context, Supplier<CityViewLocation> location) {
+    CityDashboard(CityContext context, MapTileProperties tiles, Supplier<CityViewLocation> location) {
         this.context = context;
         CityFormatter formatter = context.formatter();
         addClassName("city-board");
         header = new CityHeader(formatter);
-        map = new CityMapComponent(location);
+        map = new CityMapComponent(tiles, location);
         table = new CityTable(formatter, location);
         overview = new CityOverviewPanel(formatter);
         time = new CityTimeBar(formatter, location);

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.chancery.features.alerts.AlertService.Alert;
 import org.chancery.features.city.console.dashboard.CityViewLocation.Param;
+import org.chancery.features.city.tiles.MapTileProperties;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** The map. The server sends its settings and a few pins; the browser fetches shapes and grades itself. */
@@ -24,8 +25,11 @@ class CityMapComponent extends ClientRenderedComponent {
     /** @param row the index among pins of the same kind at the same position */
     record Pin(String kind, String id, List<Double> place, String sign, String text, String tone, int row) {}
 
-    CityMapComponent(Supplier<CityViewLocation> location) {
+    private final transient MapTileProperties tiles;
+
+    CityMapComponent(MapTileProperties tiles, Supplier<CityViewLocation> location) {
         super("stage");
+        this.tiles = tiles;
         getElement()
                 .addEventListener("city-choose", event -> {
                     String id = event.getEventData().path("event.detail.id").asString("");
@@ -66,6 +70,9 @@ class CityMapComponent extends ClientRenderedComponent {
                 "wall", location.isWall(),
                 "hidden", location.isTable(),
                 "survey", snapshot.time().toString()));
+        if (tiles.isEnabled()) {
+            all.put("tiles", Map.of("credit", tiles.credit(), "maxZoom", tiles.maxZoom()));
+        }
         all.put("pins", pins(view));
         all.put("key", subject.orElse(location.has(Param.STREET) ? location.selectionKey() : ""));
         all.put(

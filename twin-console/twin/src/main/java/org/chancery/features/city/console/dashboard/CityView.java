@@ -24,6 +24,7 @@ import org.chancery.console.shell.UiChangeBroadcaster;
 import org.chancery.console.shell.Widgets;
 import org.chancery.engine.api.EngineException;
 import org.chancery.engine.api.node.Engine;
+import org.chancery.features.city.tiles.MapTileProperties;
 
 /** The city operations view, live or at a past time, as a map, a table or a wall display. */
 @Route("city")
@@ -50,7 +51,8 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
             DisplayNameResolver people,
             AccountStore accounts,
             ErrorMessages errors,
-            UiChangeBroadcaster live) {
+            UiChangeBroadcaster live,
+            MapTileProperties tiles) {
         super("city.title");
         this.snapshots = snapshots;
         this.live = live;
@@ -68,6 +70,7 @@ public class CityView extends AbstractConsoleView implements AfterNavigationObse
                                 live,
                                 snapshots::now,
                                 this::reload),
+                        tiles,
                         () -> location));
         if (dashboard.isEmpty()) {
             add(

@@ -1,0 +1,2 @@
+/** Fetches the images of an office's own map service. */
+package org.chancery.features.city.tiles;
