@@ -86,7 +86,7 @@ class CityMapComponent extends ClientRenderedComponent {
     }
 
     private static List<Pin> pins(CityViewModel view) {
-        PinCollector pins = new PinCollector(view.snapshot(), new ArrayList<>());
+        PinCollector pins = new PinCollector(view.situation(), new ArrayList<>());
         MapLayer layer = view.location().layer();
         view.snapshot()
                 .ofType(CityVocabulary.DISTRICT)
@@ -125,12 +125,14 @@ class CityMapComponent extends ClientRenderedComponent {
         return pins.all();
     }
 
-    private record PinCollector(CityMapSnapshot snapshot, List<Pin> all) {
+    private record PinCollector(CitySituation situation, List<Pin> all) {
 
         void add(String kind, String id, String subject, String sign, String text, String tone) {
-            snapshot.feature(subject).flatMap(MapFeature::place).ifPresent(geometry -> {
-                List<Double> place =
-                        GeoJsonBuilder.position(geometry.getCentroid().getCoordinate());
+            List<String> devices = situation.alerts().stream()
+                    .filter(alert -> alert.subject().equals(subject))
+                    .flatMap(alert -> alert.members().stream())
+                    .toList();
+            situation.snapshot().pinPosition(subject, devices).map(GeoJsonBuilder::position).ifPresent(place -> {
                 long row = all.stream()
                         .filter(pin -> pin.kind().equals(kind) && pin.place().equals(place))
                         .count();

@@ -118,6 +118,32 @@ final class CityMapSnapshot {
                 .limit(limit);
     }
 
+    /**
+     * Returns where the pin of an alert or case stands. A corridor is long, so its pin stands at its worst road.
+     *
+     * @param devices those that raised the alert; among equally bad roads, theirs are chosen
+     */
+    Optional<Coordinate> pinPosition(String subject, List<String> devices) {
+        return feature(subject)
+                .map(feature -> feature.hasType(CityVocabulary.CORRIDOR)
+                        ? worstRoad(subject, devices).orElse(feature)
+                        : feature)
+                .flatMap(MapFeature::place)
+                .map(place -> place.getCentroid().getCoordinate());
+    }
+
+    /** Compares grades, not values, so that the pin does not jump with every reading. */
+    private Optional<MapFeature> worstRoad(String corridor, List<String> devices) {
+        Stream<MapFeature> reported = devices.stream()
+                .flatMap(id -> feature(id).stream())
+                .flatMap(device -> device.entity().links(CityVocabulary.OBSERVES).stream())
+                .flatMap(id -> feature(id).stream());
+        return Stream.concat(reported, ofType(CityVocabulary.ROAD))
+                .filter(road -> road.trustedValue().isPresent()
+                        && road.entity().links(CityVocabulary.ON_CORRIDOR).contains(corridor))
+                .reduce((worst, road) -> road.grade().compareTo(worst.grade()) > 0 ? road : worst);
+    }
+
     LayerData layerData(MapLayer layer) {
         return layers.computeIfAbsent(layer, this::buildLayer);
     }

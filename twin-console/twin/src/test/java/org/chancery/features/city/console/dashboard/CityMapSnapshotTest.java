@@ -208,6 +208,21 @@ class CityMapSnapshotTest {
     }
 
     @Test
+    void corridorsPinStandsAtItsWorstRoadAndPrefersTheOneThatRaisedTheAlert() {
+        CityEntity corridor = CityEntity.of(CityVocabulary.CORRIDOR, "c")
+                .withLocation(road("", 110, 116).location().orElseThrow());
+        twin.describe(List.of(corridor));
+        assertThat(snapshot(NOW).pinPosition(corridor.id(), List.of())).contains(new Coordinate(113, 28));
+
+        String middle = observe(road("a-middle", 112, 114), corridor, 5);
+        observe(road("b-west", 110, 112), corridor, 60);
+        String east = observe(road("c-east", 114, 116), corridor, 50);
+
+        assertThat(snapshot(NOW).pinPosition(corridor.id(), List.of(middle))).contains(new Coordinate(111, 28));
+        assertThat(snapshot(NOW).pinPosition(corridor.id(), List.of(east))).contains(new Coordinate(115, 28));
+    }
+
+    @Test
     void searchFindsEachStreetOnceAndDevicesOfAllLayers() {
         twin.describe(List.of(
                 road("a", 113, 113.1).withName("磨坊巷", "Mill Lane"),
@@ -234,7 +249,8 @@ class CityMapSnapshotTest {
                 road("edge7", 115, 116).withProperty(CityVocabulary.NAME, "edge7")));
 
         JsonNode labels = JsonMapper.shared()
-                .valueToTree(MapLabelBuilder.build(snapshot(NOW).layerData(MapLayer.BASE).features(), "zh-CN"));
+                .valueToTree(MapLabelBuilder.build(
+                        snapshot(NOW).layerData(MapLayer.BASE).features(), "zh-CN"));
 
         assertThat(labels.findValuesAsString("name")).containsExactly("磨坊巷");
         assertThat(labels.at("/features/0/geometry/type").asString()).isEqualTo("LineString");
@@ -261,17 +277,30 @@ class CityMapSnapshotTest {
                 .hasToString("[[[0.0, 0.0], [1.0, 0.0], [0.0, 1.234568], [0.0, 0.0]]]");
     }
 
+    /** Adds a road to the corridor, with a detector that reports this occupancy. Returns the detector's id. */
+    private String observe(CityEntity road, CityEntity corridor, double occupancy) {
+        CityEntity detector = device(CityVocabulary.DETECTOR, road.name("en"))
+                .withRelationship(CityVocabulary.OBSERVES, List.of(road.id()));
+        twin.describe(List.of(road.withRelationship(CityVocabulary.ON_CORRIDOR, List.of(corridor.id())), detector));
+        twin.append(
+                new SensorReading(detector.id(), CityVocabulary.OCCUPANCY, NOW, occupancy, 1, ReadingQuality.TRUSTED));
+        return detector.id();
+    }
+
     /** Returns the English names of the streets, devices and places that are found. */
     private List<List<String>> search(String text) {
         CitySearch.Result result = new CitySearch(text).find(snapshot(NOW), "en");
         return Stream.of(result.streets(), result.devices(), result.places())
-                .map(found -> found.stream().map(feature -> feature.entity().name("en")).toList())
+                .map(found -> found.stream()
+                        .map(feature -> feature.entity().name("en"))
+                        .toList())
                 .toList();
     }
 
     private static CityEntity road(String name, double from, double to) {
         return CityEntity.of(CityVocabulary.ROAD, name)
-                .withLocation(GEOMETRY.createLineString(new Coordinate[] {new Coordinate(from, 28), new Coordinate(to, 28)}));
+                .withLocation(
+                        GEOMETRY.createLineString(new Coordinate[] {new Coordinate(from, 28), new Coordinate(to, 28)}));
     }
 
     private static CityEntity building(String name, double west, double degrees) {
