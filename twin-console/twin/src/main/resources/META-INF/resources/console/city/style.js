@@ -2,7 +2,7 @@
 import { colours, scale } from './colours.js';
 
 const TOKENS = ['map-district', 'map-border', 'map-parcel', 'map-park', 'map-water', 'map-railway', 'map-building']
-  .concat(['map-road', 'map-main-road', 'map-kerb', 'map-park-name', 'map-water-name', 'map-tile-white'])
+  .concat(['map-road', 'map-main-road', 'map-kerb', 'map-district-name', 'map-park-name', 'map-water-name', 'map-tile-white'])
   .concat(['grade-0', 'grade-1', 'grade-2', 'grade-3', 'grade-none', 'ink', 'paper', 'blue']);
 
 /** The style names no glyph server, so MapLibre draws the letters itself, in the console's font. */
@@ -45,7 +45,7 @@ export function layers(element, flat, tiles) {
   const c = colours(element, TOKENS);
   const all = vectorLayers(c, flat);
   if (!tiles) return all;
-  const isBase = ({ source }) => ['base', 'buildings', 'labels'].includes(source);
+  const isBase = ({ id, source }) => ['base', 'buildings', 'labels'].includes(source) && !['borders', 'district-names'].includes(id);
   const brightness = parseInt(c['map-tile-white'].match(/\d+/)) / 255;
   const paint = { 'raster-brightness-max': brightness, 'raster-fade-duration': 0 };
   return [...all.filter(isBase), { id: 'tiles', type: 'raster', source: 'tiles', paint, layout: {} }, ...all.filter((one) => !isBase(one))];
@@ -63,7 +63,7 @@ function vectorLayers(c, flat) {
   const beside = sized(byClass(2.6, 1.6, 2.6)); // each direction on its own side
   const label = (id, filter, minzoom, layout) => ({
     ...layer(id, 'symbol', 'labels', filter, {
-      'text-color': ['match', ['get', 'type'], 'Water', c['map-water-name'], 'Park', c['map-park-name'], c.ink],
+      'text-color': ['match', ['get', 'type'], 'District', c['map-district-name'], 'Water', c['map-water-name'], 'Park', c['map-park-name'], c.ink],
       'text-halo-color': c.paper,
       'text-halo-width': 1.4 * scale(),
     }, { 'text-field': ['get', 'name'], 'text-font': FONT, 'text-size': 12 * scale(), 'text-pitch-alignment': 'viewport', ...layout }),
@@ -97,11 +97,9 @@ function vectorLayers(c, flat) {
       'line-dasharray': [4, 3],
     }),
     layer('chosen-area', 'fill', 'chosen', shaped('Polygon'), { 'fill-color': c.blue, 'fill-opacity': 0.1 }),
-    layer('chosen-line', 'line', 'chosen', ['!', shaped('Point')], {
-      'line-color': c.blue,
-      'line-opacity': ['case', shaped('Polygon'), 1, 0.4],
-      'line-width': sized(['case', shaped('Polygon'), 3, 30]),
-    }, round),
+    layer('chosen-edge', 'line', 'chosen', shaped('Polygon'), { 'line-color': c.blue, 'line-width': sized(3) }, round),
+    // the opacity is the layer's, because a street's sections overlap
+    layer('chosen-line', 'line', 'chosen', shaped('LineString'), { 'line-color': c.blue, 'line-layer-opacity': 0.4, 'line-width': sized(30) }, round),
     {
       ...layer('buildings', 'fill-extrusion', 'buildings', is('Building'), {
         'fill-extrusion-color': c['map-building'],
@@ -122,8 +120,14 @@ function vectorLayers(c, flat) {
       'line-offset': sized(graded(2.6, 2.6, 2.6, 4.2, 2.6, 2.6, 2.6)),
       'line-dasharray': [1.5, 2],
     }),
-    label('place-names', shaped('Point'), 13, { 'text-max-width': 7, 'text-padding': 6 }),
-    label('street-names', shaped('LineString'), 14, { 'symbol-placement': 'line', 'symbol-spacing': 320, 'text-max-angle': 35 }),
+    label('place-names', ['all', shaped('Point'), ['!', is('District')]], 13, { 'text-max-width': 7, 'text-padding': 6 }),
+    label('street-names', ['all', shaped('LineString'), ['any', ['!', ['get', 'minor']], ['>=', ['zoom'], 16]]], 14, {
+      'symbol-placement': 'line',
+      'symbol-spacing': 320,
+      'text-max-angle': 35,
+      'text-offset': [0, 1], // on the right of the road, so that its traffic stays visible
+    }),
+    label('district-names', is('District'), 0, { 'text-size': 14 * scale(), 'text-letter-spacing': 0.06 }),
     layer('households', 'circle', 'layer', ['all', shaped('Point'), ['has', 'personal']], { 'circle-color': none, 'circle-radius': sized(1.5) }),
     layer('points', 'circle', 'layer', ['all', shaped('Point'), ['!', ['has', 'personal']]], {
       'circle-color': graded(c['grade-0'], c['grade-1'], c['grade-2'], c['grade-3'], c.paper, c.paper, none),

@@ -88,16 +88,6 @@ class CityMapComponent extends ClientRenderedComponent {
     private static List<Pin> pins(CityViewModel view) {
         PinCollector pins = new PinCollector(view.situation(), new ArrayList<>());
         MapLayer layer = view.location().layer();
-        view.snapshot()
-                .ofType(CityVocabulary.DISTRICT)
-                .limit(MAX_PINS)
-                .forEach(feature -> pins.add(
-                        "district",
-                        feature.id(),
-                        feature.id(),
-                        "",
-                        view.formatter().name(feature),
-                        ""));
         if (layer == MapLayer.AIR) {
             view.snapshot()
                     .ofType(CityVocabulary.AIR_STATION)
@@ -132,12 +122,17 @@ class CityMapComponent extends ClientRenderedComponent {
                     .filter(alert -> alert.subject().equals(subject))
                     .flatMap(alert -> alert.members().stream())
                     .toList();
-            situation.snapshot().pinPosition(subject, devices).map(GeoJsonBuilder::position).ifPresent(place -> {
-                long row = all.stream()
-                        .filter(pin -> pin.kind().equals(kind) && pin.place().equals(place))
-                        .count();
-                all.add(new Pin(kind, id, place, sign, text, tone, (int) row));
-            });
+            situation
+                    .snapshot()
+                    .pinPosition(subject, devices)
+                    .map(GeoJsonBuilder::position)
+                    .ifPresent(place -> {
+                        long row = all.stream()
+                                .filter(pin ->
+                                        pin.kind().equals(kind) && pin.place().equals(place))
+                                .count();
+                        all.add(new Pin(kind, id, place, sign, text, tone, (int) row));
+                    });
         }
     }
 }

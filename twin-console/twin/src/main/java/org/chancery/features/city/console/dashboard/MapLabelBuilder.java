@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.features.city.twin.CityVocabulary;
@@ -12,10 +11,11 @@ import org.locationtech.jts.dissolve.LineDissolver;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
 
-/** Builds the names that the map writes along streets and rivers, and on lakes and parks, as GeoJSON. */
+/** Builds the names that the map writes along streets and rivers, and on districts, lakes and parks, as GeoJSON. */
 final class MapLabelBuilder {
 
-    private static final Set<String> TYPES = Set.of(CityVocabulary.ROAD, CityVocabulary.WATER, CityVocabulary.PARK);
+    private static final Set<String> TYPES =
+            Set.of(CityVocabulary.ROAD, CityVocabulary.WATER, CityVocabulary.PARK, CityVocabulary.DISTRICT);
 
     private record Label(String type, String name, int dimension) {}
 
@@ -24,7 +24,8 @@ final class MapLabelBuilder {
     /** @param features each must have a place */
     static Map<String, Object> build(List<MapFeature> features, String language) {
         Map<Label, List<Geometry>> places = features.stream()
-                .filter(feature -> TYPES.contains(feature.type()) && feature.isNamed())
+                .filter(feature -> TYPES.contains(feature.type())
+                        && (feature.isNamed() || feature.hasType(CityVocabulary.DISTRICT)))
                 .collect(Collectors.groupingBy(
                         feature -> new Label(
                                 feature.type(),
@@ -39,8 +40,10 @@ final class MapLabelBuilder {
     private static Stream<Map<String, Object>> toFeatures(Label label, List<Geometry> places) {
         Stream<Geometry> anchors = label.dimension() == 1
                 ? Stream.of(LineDissolver.dissolve(new GeometryFactory().buildGeometry(places)))
-                : places.stream().map(Geometry::getInteriorPoint);
-        return anchors.map(anchor ->
-                GeoJsonBuilder.feature(Optional.of(anchor), Map.of("type", label.type(), "name", label.name())));
+                : places.stream()
+                        .map(area -> area.contains(area.getCentroid()) ? area.getCentroid() : area.getInteriorPoint());
+        boolean minor = label.type().equals(CityVocabulary.ROAD) && places.size() == 1; // named only at close range
+        return anchors.map(anchor -> GeoJsonBuilder.feature(
+                Optional.of(anchor), Map.of("type", label.type(), "name", label.name(), "minor", minor)));
     }
 }
