@@ -12,7 +12,7 @@ import org.chancery.features.city.twin.CityEntity;
 import org.chancery.features.city.twin.CityVocabulary;
 
 /** Simulates PM2.5: driven by the weather, higher in the morning and evening, and lower where posts apply a regime. */
-final class AirQualityModel {
+public final class AirQualityModel {
 
     static final List<String> REGIMES = List.of("normal", "blue", "yellow", "orange", "red");
 
@@ -85,11 +85,12 @@ final class AirQualityModel {
                 * (1
                         + 0.03 * SensorNoise.drift(stationSeed, second, 1200)
                         + 0.01 * SensorNoise.noise(stationSeed, second));
-        return Map.of(
-                CityVocabulary.PM25,
-                SensorNoise.round(pm25, 1),
-                CityVocabulary.AQI,
-                Math.ceil(interpolate(pm25, PM25_BREAKPOINTS, AQI_BREAKPOINTS)));
+        return Map.of(CityVocabulary.PM25, SensorNoise.round(pm25, 1), CityVocabulary.AQI, toIndex(pm25));
+    }
+
+    /** Returns the air quality index of a PM2.5 concentration in micrograms per cubic metre. */
+    public static double toIndex(double pm25) {
+        return Math.ceil(interpolate(pm25, PM25_BREAKPOINTS, AQI_BREAKPOINTS));
     }
 
     /**

@@ -11,9 +11,9 @@ import org.chancery.features.city.twin.CityVocabulary;
  *
  * @param frozenAfter no working sensor reports an identical value for this long, unless it has nothing to measure
  * @param agreement how far one reading may lie outside the range of its neighbours
- * @param drift the same tolerance for the mean over several hours
+ * @param drift the same for the mean over several hours
  */
-record QualityProfile(Duration frozenAfter, Optional<Tolerance> agreement, Optional<Tolerance> drift) {
+record QualityProfile(Duration frozenAfter, Optional<Tolerance> agreement, Optional<Drift> drift) {
 
     /** The larger of an absolute amount, in the attribute's unit, and a fraction of the larger value. */
     record Tolerance(double absolute, double relative) {
@@ -22,6 +22,9 @@ record QualityProfile(Duration frozenAfter, Optional<Tolerance> agreement, Optio
             return Math.max(absolute, relative * level);
         }
     }
+
+    /** @param timeConstant that of the exponential moving average */
+    record Drift(Tolerance tolerance, Duration timeConstant) {}
 
     private static final Duration TRAFFIC = Duration.ofMinutes(15);
     private static final Duration AIR = Duration.ofHours(2);
@@ -37,11 +40,11 @@ record QualityProfile(Duration frozenAfter, Optional<Tolerance> agreement, Optio
                     CityVocabulary.FLOW, new QualityProfile(TRAFFIC, Optional.empty(), Optional.empty())),
             CityVocabulary.AIR_STATION,
             Map.of(
-                    CityVocabulary.AQI, new QualityProfile(AIR, within(40, 0.35), within(20, 0.2)),
-                    CityVocabulary.PM25, new QualityProfile(AIR, within(35, 0.45), within(15, 0.25))),
+                    CityVocabulary.AQI, new QualityProfile(AIR, within(40, 0.35), drift(16, 0.24, 2)),
+                    CityVocabulary.PM25, new QualityProfile(AIR, within(35, 0.45), drift(12, 0.3, 2))),
             CityVocabulary.METER,
             Map.of(
-                    CityVocabulary.POWER, new QualityProfile(METERED, Optional.empty(), within(0.05, 0.3)),
+                    CityVocabulary.POWER, new QualityProfile(METERED, Optional.empty(), drift(0.05, 0.3, 3)),
                     CityVocabulary.ENERGY, new QualityProfile(METERED, Optional.empty(), Optional.empty())));
 
     static Optional<QualityProfile> of(String type, String attribute) {
@@ -50,5 +53,9 @@ record QualityProfile(Duration frozenAfter, Optional<Tolerance> agreement, Optio
 
     private static Optional<Tolerance> within(double absolute, double relative) {
         return Optional.of(new Tolerance(absolute, relative));
+    }
+
+    private static Optional<Drift> drift(double absolute, double relative, int hours) {
+        return Optional.of(new Drift(new Tolerance(absolute, relative), Duration.ofHours(hours)));
     }
 }

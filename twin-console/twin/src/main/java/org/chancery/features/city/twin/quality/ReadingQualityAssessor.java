@@ -135,7 +135,7 @@ public final class ReadingQualityAssessor {
         }
         boolean drifts = own.profile()
                 .drift()
-                .filter(tolerance -> own.updateDrift(excess, tolerance.at(nearest)))
+                .filter(drift -> own.updateDrift(drift, nearest))
                 .isPresent();
         return drifts
                 ? ReadingQuality.DRIFTING

@@ -10,8 +10,8 @@ final class SeriesQualityState {
     /** Fewer equal values count as coincidence, however far apart they are. */
     private static final int MIN_EQUAL_VALUES = 6;
 
-    /** The time constant of the moving average that detects drift. */
-    private static final double DRIFT_MILLIS = Duration.ofHours(3).toMillis();
+    /** The share of the tolerance below which a drift ends, so that noise does not end it. */
+    private static final double DRIFT_END = 0.9;
 
     /** Limits the weight of one reading after a long silence. */
     private static final long MAX_STEP_MILLIS = Duration.ofHours(1).toMillis();
@@ -67,17 +67,23 @@ final class SeriesQualityState {
     }
 
     /**
-     * Adds the last value's deviation from its neighbours to the moving average. A drift ends at half the tolerance.
+     * Adds the last value's deviation from its neighbours to the moving average. The value itself must also deviate, in
+     * the same direction, because the average stays high for hours after a real local peak has spread or passed.
      *
+     * @param nearest the nearest value within the neighbours' range
      * @return whether the series is drifting
      */
-    boolean updateDrift(double excess, double tolerance) {
+    boolean updateDrift(QualityProfile.Drift drift, double nearest) {
+        double excess = value - nearest;
+        double tolerance = drift.tolerance().at(nearest);
         boolean drifting = quality == ReadingQuality.DRIFTING;
         if (drifting && meanExcess == 0) {
             meanExcess = Math.copySign(tolerance, excess); // resumed
         }
-        meanExcess += (excess - meanExcess) * (1 - Math.exp(-step / DRIFT_MILLIS));
-        return Math.abs(meanExcess) > (drifting ? tolerance / 2 : tolerance);
+        meanExcess += (excess - meanExcess)
+                * (1 - Math.exp(-(double) step / drift.timeConstant().toMillis()));
+        double limit = drifting ? DRIFT_END * tolerance : tolerance;
+        return Math.min(meanExcess, excess) > limit || Math.max(meanExcess, excess) < -limit;
     }
 
     boolean hasValueNear(long time, long millis) {

@@ -123,6 +123,22 @@ class ReadingQualityAssessorTest {
     }
 
     @Test
+    void localPeakIsTrustedAsSoonAsItReachesANeighbour() {
+        assertThat(qualitySequence(
+                        600,
+                        minute -> report(
+                                minute,
+                                CityVocabulary.AIR_STATION,
+                                CityVocabulary.PM25,
+                                200 + minute % 3,
+                                130 + minute % 2,
+                                120 + minute % 5)))
+                .endsWith(DRIFTING);
+        assertThat(report(600, CityVocabulary.AIR_STATION, CityVocabulary.PM25, 205, 190, 150))
+                .startsWith(TRUSTED);
+    }
+
+    @Test
     void smogThatNeighboursShareIsTrustedUpToTheEndOfTheScale() {
         assertThat(qualitySequence(1_200, minute -> {
                     double smog = 60 + minute;
