@@ -40,7 +40,7 @@ public enum Tool {
 
     HLEDGER("hledger", "apt-get install hledger", () -> program("hledger")),
 
-    SUMO("SUMO", "apt-get install --no-install-recommends sumo", ToolLocator::sumo),
+    SUMO("SUMO", "apt-get install --no-install-recommends sumo sumo-tools python3-scipy", ToolLocator::sumo),
 
     /** {@link #path} is the broker. Its command-line clients are on {@code PATH}. */
     MOSQUITTO(

@@ -11,9 +11,11 @@ import java.util.Optional;
 import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.perf.MachineInfo;
 import org.chancery.perf.alerts.AlertsBench;
+import org.chancery.perf.alerts.BeijingAirBench;
 import org.chancery.perf.city.CityBench;
 import org.chancery.perf.city.IngestBench;
 import org.chancery.perf.city.NetworkBench;
+import org.chancery.perf.city.SignalPlanBench;
 import org.chancery.perf.cluster.AgeBench;
 import org.chancery.perf.cluster.PeerBench;
 import org.chancery.perf.cluster.RestartBench;
@@ -87,6 +89,11 @@ public final class BenchLauncher {
     }
 
     @Command
+    int air(@Parameters Path directory) throws Exception {
+        return reportTargets(BeijingAirBench.run(directory));
+    }
+
+    @Command
     void alerts(
             @Parameters(defaultValue = "7") int days,
             @Parameters(defaultValue = "1") int seed,
@@ -109,6 +116,12 @@ public final class BenchLauncher {
     int network(@Parameters(index = "0") int seeds, @Parameters(index = "1..*", arity = "2..*") List<Path> files)
             throws Exception {
         return reportTargets(NetworkBench.run(seeds, files));
+    }
+
+    @Command
+    int plans(@Parameters(index = "0") int seeds, @Parameters(index = "1..*", arity = "2..*") List<Path> files)
+            throws Exception {
+        return reportTargets(SignalPlanBench.run(seeds, files));
     }
 
     @Command

@@ -1,6 +1,5 @@
 package org.chancery.demo.town;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -9,48 +8,30 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.chancery.features.city.planning.SumoInstallation;
 
-/** Launches the locally installed Eclipse SUMO as external processes; nothing is linked. */
+/** Starts simulations in the locally installed SUMO, and connects to them with TraCI. */
 public final class SumoLauncher {
 
     private static final long TIMEOUT_SECONDS = 60;
 
-    /** Runs its arguments and kills them when stdin closes, which happens however this process exits. */
-    private static final String WATCHDOG_SCRIPT = "exec 3<&0; (read x <&3; kill -9 $$) >/dev/null 2>&1 & exec \"$@\"";
+    private final SumoInstallation installation;
 
-    private final Path binDirectory;
-
-    private SumoLauncher(Path binDirectory) {
-        this.binDirectory = binDirectory;
+    private SumoLauncher(SumoInstallation installation) {
+        this.installation = installation;
     }
 
-    /** Searches {@code SUMO_HOME} and {@code PATH}. */
+    /** See {@link SumoInstallation#find}. */
     public static Optional<SumoLauncher> find() {
-        return Stream.concat(
-                        Stream.ofNullable(System.getenv("SUMO_HOME")).map(home -> Path.of(home, "bin")),
-                        Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                                .map(Path::of))
-                .filter(Path::isAbsolute)
-                .filter(it -> Files.isExecutable(it.resolve("sumo")) && Files.isExecutable(it.resolve("netconvert")))
-                .findFirst()
-                .map(SumoLauncher::new);
+        return SumoInstallation.find().map(SumoLauncher::new);
     }
 
     void netconvert(Path directory, String options) throws IOException {
-        Path log = directory.resolve("netconvert.log");
-        Process process = launch("netconvert", directory, options, log);
-        try {
-            if (!awaitExit(process, TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS)) || process.exitValue() != 0) {
-                throw new IOException("netconvert failed to build the network: " + Files.readString(log));
-            }
-        } finally {
-            kill(process);
-        }
+        installation.run("netconvert", directory, options);
     }
 
     /**
@@ -63,7 +44,7 @@ public final class SumoLauncher {
             port = free.getLocalPort();
         }
         Path log = directory.resolve(name + ".log");
-        Process process = launch("sumo", directory, options + " --remote-port " + port, log);
+        Process process = installation.start("sumo", directory, options + " --remote-port " + port, log);
         try {
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (!awaitExit(process, 5) && System.nanoTime() - deadline < 0) {
@@ -78,24 +59,6 @@ public final class SumoLauncher {
             kill(process);
             throw e;
         }
-    }
-
-    /** @param options separated by spaces; file names are relative to the directory */
-    private Process launch(String program, Path directory, String options, Path log) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                "/bin/sh",
-                "-c",
-                WATCHDOG_SCRIPT,
-                "sh",
-                binDirectory.resolve(program).toString()));
-        // Validation would fetch schemas from the Internet.
-        command.addAll(List.of((options + " --xml-validation never --no-warnings").split(" ")));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("CHANCERY_") || name.startsWith("SPRING_"));
-        return builder.start();
     }
 
     private static boolean awaitExit(Process process, long millis) throws IOException {

@@ -11,6 +11,8 @@ public final class CityCommand implements CommandExtension {
 
     @Override
     public CommandLine createCommand(CliTerminal terminal) {
-        return new CommandLine(this).addSubcommand(new CityImportCommand(terminal));
+        return new CommandLine(this)
+                .addSubcommand(new CityImportCommand(terminal))
+                .addSubcommand(new CityPlanCommand(terminal));
     }
 }

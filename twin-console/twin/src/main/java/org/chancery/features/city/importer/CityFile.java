@@ -119,7 +119,7 @@ public record CityFile(String name, Content content, String crs, String defaultT
     }
 
     /** Parses the content as XML, without a document type or external entities. */
-    void parseXml(DefaultHandler handler) throws IOException {
+    public void parseXml(DefaultHandler handler) throws IOException {
         try (InputStream in = open()) {
             SAXParserFactory factory = SAXParserFactory.newDefaultInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);

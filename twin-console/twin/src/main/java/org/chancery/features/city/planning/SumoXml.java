@@ -1,0 +1,45 @@
+package org.chancery.features.city.planning;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.BiConsumer;
+import org.chancery.features.city.importer.CityFile;
+import org.xml.sax.Attributes;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** Reads and writes SUMO's files, whose data is all in attributes. */
+final class SumoXml {
+
+    private SumoXml() {}
+
+    /** Passes each element's name and attributes to the reader, in document order. */
+    static void read(Path file, BiConsumer<String, Attributes> reader) throws IOException {
+        try {
+            CityFile.of(file, "", "").parseXml(new DefaultHandler() {
+                @Override
+                public void startElement(String uri, String localName, String name, Attributes attributes) {
+                    reader.accept(name, attributes);
+                }
+            });
+        } catch (IOException | IllegalArgumentException e) {
+            throw new PlanningException("unreadable", file.getFileName() + ": " + e.getMessage());
+        }
+    }
+
+    /** @throws IllegalArgumentException if the attribute is missing */
+    static String text(Attributes attributes, String name) {
+        String value = attributes.getValue(name);
+        if (value == null) {
+            throw new IllegalArgumentException("no " + name);
+        }
+        return value;
+    }
+
+    static double number(Attributes attributes, String name) {
+        return Double.parseDouble(text(attributes, name));
+    }
+
+    static String escape(String value) {
+        return value.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+    }
+}

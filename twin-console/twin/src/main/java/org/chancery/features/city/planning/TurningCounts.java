@@ -1,0 +1,171 @@
+package org.chancery.features.city.planning;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVRecord;
+import org.chancery.engine.api.value.SpreadsheetText;
+
+/** The vehicles that made each turn, per quarter of an hour of one day. */
+public record TurningCounts(List<Count> counts) {
+
+    public static final int INTERVAL_SECONDS = 900;
+
+    private static final int MAX_PERIOD_SECONDS = 4 * 3_600;
+    private static final int MAX_VEHICLES = 3_000;
+
+    private static final CSVFormat FORMAT = CSVFormat.DEFAULT
+            .builder()
+            .setHeader()
+            .setIgnoreHeaderCase(true)
+            .setTrim(true)
+            .get();
+
+    /** @param start in seconds after midnight */
+    public record Count(Turn turn, int start, int vehicles) {}
+
+    public TurningCounts {
+        counts = List.copyOf(counts);
+    }
+
+    /** Reads CSV with the columns {@code from}, {@code to}, {@code start} (such as 07:15) and {@code vehicles}. */
+    public static TurningCounts read(Path file, SignalNetwork network) throws IOException {
+        List<Count> counts = new ArrayList<>();
+        Set<Map.Entry<Turn, Integer>> seen = new HashSet<>();
+        try (Reader text = SpreadsheetText.open(() -> Files.newInputStream(file))) {
+            for (CSVRecord row : FORMAT.parse(text)) {
+                Count count = toCount(row);
+                if (!network.turns().contains(count.turn())) {
+                    throw new PlanningException("unknown-turn", row.getRecordNumber() + 1);
+                }
+                if (!seen.add(Map.entry(count.turn(), count.start()))) {
+                    throw new PlanningException("repeated-count", row.getRecordNumber() + 1);
+                }
+                counts.add(count);
+            }
+        } catch (UncheckedIOException | IllegalArgumentException e) {
+            throw new PlanningException("unreadable", file.getFileName() + ": " + e.getMessage());
+        }
+        TurningCounts all = new TurningCounts(counts);
+        if (all.total() == 0 || all.end() - all.start() > MAX_PERIOD_SECONDS) {
+            throw new PlanningException("period", MAX_PERIOD_SECONDS / 3_600);
+        }
+        return all;
+    }
+
+    private static Count toCount(CSVRecord row) throws PlanningException {
+        try {
+            int start = LocalTime.parse(row.get("start").replaceFirst("^\\d:", "0$0"))
+                    .toSecondOfDay();
+            int vehicles = Integer.parseInt(row.get("vehicles"));
+            if (start % INTERVAL_SECONDS != 0 || vehicles < 0 || vehicles > MAX_VEHICLES) {
+                throw new PlanningException("bad-count", row.getRecordNumber() + 1);
+            }
+            return new Count(new Turn(row.get("from"), row.get("to")), start, vehicles);
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new PlanningException("bad-count", row.getRecordNumber() + 1);
+        }
+    }
+
+    /** Counts the given turns in SUMO's route output with exit times. Turns that nobody made count as 0. */
+    public static TurningCounts ofRoutes(Path routes, Set<Turn> turns, int start, int end) throws IOException {
+        Map<Map.Entry<Turn, Integer>, Integer> vehicles = new HashMap<>();
+        SumoXml.read(routes, (name, route) -> {
+            if (name.equals("route") && route.getValue("exitTimes") != null) {
+                String[] edges = route.getValue("edges").split(" ");
+                String[] exits = route.getValue("exitTimes").split(" ");
+                for (int i = 0; i < Math.min(edges.length - 1, exits.length); i++) {
+                    int interval = (int) Math.floor(Double.parseDouble(exits[i]) / INTERVAL_SECONDS);
+                    vehicles.merge(
+                            Map.entry(new Turn(edges[i], edges[i + 1]), interval * INTERVAL_SECONDS), 1, Integer::sum);
+                }
+            }
+        });
+        List<Count> counts = new ArrayList<>();
+        for (int from = start; from < end; from += INTERVAL_SECONDS) {
+            for (Turn turn : turns) {
+                counts.add(new Count(turn, from, vehicles.getOrDefault(Map.entry(turn, from), 0)));
+            }
+        }
+        counts.sort(Comparator.comparingInt(Count::start)
+                .thenComparing(count -> count.turn().from())
+                .thenComparing(count -> count.turn().to()));
+        return new TurningCounts(counts);
+    }
+
+    /** Returns the beginning of the first interval, in seconds after midnight. */
+    int start() {
+        return counts.stream().mapToInt(Count::start).min().orElseThrow();
+    }
+
+    int end() {
+        return counts.stream().mapToInt(Count::start).max().orElseThrow() + INTERVAL_SECONDS;
+    }
+
+    long total() {
+        return counts.stream().mapToLong(Count::vehicles).sum();
+    }
+
+    Set<Turn> turns() {
+        return counts.stream().map(Count::turn).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the share of the approaches at which a simulation agrees with these counts, from 0 to 1. It agrees if the
+     * GEH statistic of the hourly flows is below 5, as in the UK's Transport Analysis Guidance, unit M3.1.
+     */
+    double agreementWith(TurningCounts simulated) {
+        Map<Map.Entry<Turn, Integer>, Integer> modelled = simulated.counts.stream()
+                .collect(Collectors.toMap(count -> Map.entry(count.turn(), count.start()), Count::vehicles));
+        return counts.stream()
+                .collect(Collectors.groupingBy(count -> count.turn().from()))
+                .values()
+                .stream()
+                .mapToInt(approach -> {
+                    double hours =
+                            approach.stream().map(Count::start).distinct().count() * INTERVAL_SECONDS / 3_600.0;
+                    double real = approach.stream().mapToInt(Count::vehicles).sum() / hours;
+                    double model = approach.stream()
+                                    .mapToInt(count -> modelled.getOrDefault(Map.entry(count.turn(), count.start()), 0))
+                                    .sum()
+                            / hours;
+                    return model == real || 2 * Math.pow(model - real, 2) / (model + real) < 5 * 5 ? 1 : 0;
+                })
+                .average()
+                .orElse(0);
+    }
+
+    /** Returns the counts as SUMO's edge relations. */
+    String toXml() {
+        StringBuilder xml = new StringBuilder("<data>\n");
+        counts.stream()
+                .collect(Collectors.groupingBy(Count::start, TreeMap::new, Collectors.toList()))
+                .forEach((start, interval) -> {
+                    xml.append(String.format(
+                            Locale.ROOT, "<interval begin=\"%d\" end=\"%d\">\n", start, start + INTERVAL_SECONDS));
+                    interval.forEach(count -> xml.append(String.format(
+                            Locale.ROOT,
+                            "<edgeRelation from=\"%s\" to=\"%s\" count=\"%d\"/>\n",
+                            SumoXml.escape(count.turn().from()),
+                            SumoXml.escape(count.turn().to()),
+                            count.vehicles())));
+                    xml.append("</interval>\n");
+                });
+        return xml.append("</data>\n").toString();
+    }
+}

@@ -1,0 +1,96 @@
+package org.chancery.features.city.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.chancery.features.city.planning.SignalProgram.Phase;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SignalPlanValidatorTest {
+
+    private SignalNetwork network;
+
+    @BeforeEach
+    void readNetwork(@TempDir Path directory) throws IOException {
+        network = SignalNetwork.read(List.of(Files.writeString(directory.resolve("a.net.xml"), """
+                <net><tlLogic id="J" type="static">
+                  <phase state="Gr" duration="60"/>
+                  <phase state="yr" duration="4" minDur="1" maxDur="9"/>
+                  <phase state="rr" duration="8"/>
+                  <phase state="rG" duration="30" minDur="22" maxDur="70"/>
+                  <phase state="rg" duration="4"/>
+                  <phase state="gG" duration="20" minDur="5"/>
+                </tlLogic></net>""")));
+    }
+
+    @Test
+    void onlyGreensMayVaryAndNoneFallsBelowTenSecondsOrTheEngineersMinimum() {
+        assertThat(network.programs().getFirst().phases())
+                .extracting(Phase::min, Phase::max)
+                .containsExactly(tuple(10, 120), tuple(4, 4), tuple(8, 8), tuple(22, 70), tuple(4, 4), tuple(10, 40));
+    }
+
+    @Test
+    void timingsInUseAndAGreenWithinItsBoundsAreSafe() {
+        assertThat(findUnsafe(network.currentPlan())).isEmpty();
+        assertThat(findUnsafe(replace(3, new Phase("rG", 30, 22, 70)))).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "shorter yellow, 1, yr, 3, 3, 3",
+        "shorter all-red, 2, rr, 7, 7, 7",
+        "green below the minimum, 3, rG, 30, 21, 30",
+        "green above the maximum, 3, rG, 30, 22, 71",
+        "duration outside its own bounds, 0, Gr, 5, 10, 60",
+        "conflicting greens, 0, GG, 60, 60, 60",
+        "cycle above three minutes, 0, Gr, 115, 115, 115"
+    })
+    void unsafeChangeIsFound(String change, int index, String state, int duration, int min, int max) {
+        assertThat(findUnsafe(replace(index, new Phase(state, duration, min, max))))
+                .containsExactly("J");
+    }
+
+    @Test
+    void missingPhaseOrSignalIsFound() {
+        List<Phase> phases = network.currentPlan().programs().getFirst().phases();
+
+        assertThat(findUnsafe(new SignalPlan("short", List.of(new SignalProgram("J", 0, phases.subList(0, 5))))))
+                .containsExactly("J");
+        assertThat(findUnsafe(new SignalPlan("empty", List.of()))).containsExactly("J");
+    }
+
+    @Test
+    void sideRoadMustBeCountedOnlyIfTheQueueCanBlockIt(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("b.net.xml"), """
+                <net><lane id="near_0" length="150"/><lane id="far_0" length="150"/>
+                  <tlLogic id="J" type="static"><phase state="G" duration="60"/></tlLogic>
+                  <connection from="near" to="exit" tl="J" state="o"/>
+                  <connection from="far" to="near" state="M"/>
+                  <connection from="nearSide" to="near" state="m"/>
+                  <connection from="farSide" to="far" state="m"/></net>""");
+
+        assertThat(SignalNetwork.read(List.of(file)).turnsToCount())
+                .containsExactlyInAnyOrder(new Turn("near", "exit"), new Turn("nearSide", "near"));
+    }
+
+    private SignalPlan replace(int index, Phase phase) {
+        List<Phase> phases =
+                new ArrayList<>(network.currentPlan().programs().getFirst().phases());
+        phases.set(index, phase);
+        return new SignalPlan("changed", List.of(new SignalProgram("J", 0, phases)));
+    }
+
+    private List<String> findUnsafe(SignalPlan plan) {
+        return new SignalPlanValidator(network).findUnsafeSignals(plan);
+    }
+}
